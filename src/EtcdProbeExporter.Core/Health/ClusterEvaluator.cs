@@ -39,6 +39,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private IReadOnlyList<IReadOnlyList<ClusterMember>> _supersededLists = [];
     private ulong? _previousClusterId;
     private ulong? _clusterId;
+    private ulong? _establishedClusterId; // The latest ID that was in effect after all endpoints had been probed.
     private Instant? _leaderlessSince;
     private Instant? _membershipChangedAt;
     private bool _didListsDiffer;
@@ -60,12 +61,21 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     }
 
     /// <summary>Takes over what a reload must not forget from the latest state of the previous configuration.</summary>
-    public void ContinueFrom(ClusterState previous) => _splitMembers.Members = previous.View.SplitMembers;
+    public void ContinueFrom(ClusterState previous)
+    {
+        _splitMembers.Members = previous.View.SplitMembers;
+        _previousClusterId = previous.PreviousClusterId;
+        _establishedClusterId = previous.View.MainClusterId;
+    }
 
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public ClusterState Evaluate(ClusterSnapshot probes, Instant now)
     {
         var idChange = UpdateClusterId(probes.ClusterId);
+        if (probes.IsFirstRoundComplete)
+        {
+            _establishedClusterId = _clusterId;
+        }
 
         _endpointHealth = _endpointEvaluator.Evaluate(_endpointHealth, probes, now);
         var memberEndpoints = _endpointHealth.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
@@ -131,7 +141,9 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         }
     }
 
-    /// <summary>Records the cluster ID. If it replaces another one, forgets the old cluster and returns the change.</summary>
+    /// <summary>
+    /// Records the cluster ID. If it replaces another one, forgets the old cluster. Returns the change if the old ID was established.
+    /// </summary>
     private ClusterIdChange? UpdateClusterId(ulong? reportedId)
     {
         if (reportedId is not { } id)
@@ -146,9 +158,17 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             return null;
         }
 
-        _previousClusterId = previousId;
         _memberList = null;
         ResetHistory();
+
+        // Until all endpoints have been probed, the ID depends on which ones respond first. That does not show which cluster is older.
+        if (previousId != _establishedClusterId)
+        {
+            _splitMembers.ForgetSeenMembers();
+            return null;
+        }
+
+        _previousClusterId = previousId;
         return new ClusterIdChange(previousId, id);
     }
 

@@ -40,6 +40,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
     private readonly SteadyStateGate _steadyStateGate;
+    private ClusterState? _inheritedState;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
 
@@ -87,7 +88,13 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             Prober.AddDiscovered(address);
         }
 
-        _evaluator.ContinueFrom(previous.Latest);
+        // A monitor that is replaced during its first round has not seen the whole cluster, so it passes on what it inherited.
+        _inheritedState = previous.IsFirstRoundComplete ? previous.Latest : previous._inheritedState;
+        if (_inheritedState is not null)
+        {
+            _evaluator.ContinueFrom(_inheritedState);
+        }
+
         _collectors.ForEach(collector => collector.ContinueFrom(previous));
     }
 

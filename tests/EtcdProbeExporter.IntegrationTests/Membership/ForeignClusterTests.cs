@@ -1,5 +1,7 @@
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Membership;
@@ -39,6 +41,18 @@ public sealed class ForeignClusterTests
         (await other.EtcdctlAsync(["get", "--prefix", "/etcd-probe", "--keys-only"])).Trim().Should().BeEmpty();
     }
 
+    [EtcdFact]
+    public async Task Wrong_address_that_responds_first_is_still_to_be_corrected()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var other = await EtcdCluster.StartAsync(1);
+
+        await using var exporter = await StartWithLateMembersAsync($"{etcd.Endpoints},{other.Endpoints}", etcd.Members);
+
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "the members respond");
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "correct  foreign", "the step is to correct the address");
+    }
+
     /// <summary>With the default interval, some evaluation sees the put as the endpoint's newest result.</summary>
     [EtcdTheory]
     [InlineData("unreachable")]
@@ -68,14 +82,8 @@ public sealed class ForeignClusterTests
         await using var etcd = await EtcdCluster.StartAsync();
         var emptied = etcd.Members.Skip(1).ToList();
         await Task.WhenAll(emptied.Select(member => member.KillAsync()));
-        foreach (var member in emptied)
-        {
-            Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
-            member.ExtraArguments = ["--initial-cluster", string.Join(',', emptied.Select(m => $"{m.Name}={etcd.GetNode(m).PeerUrl}"))];
-            member.Start();
-        }
-
-        await Task.WhenAll(emptied.Select(member => etcd.WaitForEtcdctlAsync(["get", "health"], member)));
+        var peers = string.Join(',', emptied.Select(m => $"{m.Name}={etcd.GetNode(m).PeerUrl}"));
+        await StartEmptyAsync(etcd, emptied, ["--initial-cluster", peers]);
 
         var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "-o", "json"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
@@ -83,5 +91,71 @@ public sealed class ForeignClusterTests
         FirstStepQueries.FormatStep(check.Output).Should().Be("look  split_brain");
         check.Output.Should().Contain("stop all writing clients");
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  split_brain", "the step is to stop all writers");
+    }
+
+    /// <summary>The new cluster lists the peer URL of m0. That m0 responded first does not show which side has the data.</summary>
+    [EtcdFact]
+    public async Task New_exporter_stops_all_writers_and_takes_no_side_if_the_minority_responds_first()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var emptied = etcd.Members.Skip(1).ToList();
+        await Task.WhenAll(emptied.Select(member => member.KillAsync()));
+        await StartEmptyAsync(etcd, emptied, ["--initial-cluster-token", "another"]);
+
+        await using var exporter = await StartWithLateMembersAsync(etcd.Endpoints, emptied);
+
+        await exporter.EventuallyAsync(s => emptied.All(m => s.State(m) == "healthy"), "the new cluster is the main one");
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  split_brain", "the step is to stop all writers");
+    }
+
+    [EtcdFact]
+    public async Task Exporter_that_starts_during_an_outage_protects_the_survivor_if_the_others_return_empty()
+    {
+        const string ProtectSurvivor = "look m0 original_cluster";
+        await using var etcd = await EtcdCluster.StartAsync();
+        var emptied = etcd.Members.Skip(1).ToList();
+        await Task.WhenAll(emptied.Select(member => member.KillAsync()));
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+
+        await StartEmptyAsync(etcd, emptied, ["--initial-cluster-token", "another"]);
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == ProtectSurvivor, "the step protects the survivor");
+
+        await Task.WhenAll(emptied.Select(member => member.KillAsync()));
+        await exporter.EventuallyAsync(s => emptied.All(m => s.State(m) == "unreachable"), "the empty members are stopped");
+        FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Be(ProtectSurvivor);
+    }
+
+    /// <summary>Starts an exporter whose first probes of the given members succeed only after it has evaluated another endpoint.</summary>
+    private static async Task<ExporterProcess> StartWithLateMembersAsync(string endpoints, IReadOnlyList<EtcdMember> late)
+    {
+        await Task.WhenAll(late.Select(member => member.FreezeAsync()));
+        var port = Ports.Next();
+        var thawing = ThawAsync();
+        var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", endpoints, "--probe.interval", "2s", "--probe.timeout", "20s"], listenPort: port);
+        await thawing;
+        return exporter;
+
+        async Task ThawAsync()
+        {
+            await Condition.EventuallyAsync(
+                async () => await PlainHttp.TryGetAsync($"http://127.0.0.1:{port}/metrics") ?? "",
+                metrics => metrics.Contains("etcd_probe_member_info{", StringComparison.Ordinal),
+                Condition.Deadline,
+                "an endpoint has been evaluated");
+            await Task.WhenAll(late.Select(member => member.ThawAsync()));
+        }
+    }
+
+    private static async Task StartEmptyAsync(EtcdCluster etcd, List<EtcdMember> members, string[] arguments)
+    {
+        foreach (var member in members)
+        {
+            Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
+            member.ExtraArguments = arguments;
+            member.Start();
+        }
+
+        await Task.WhenAll(members.Select(member => etcd.WaitForEtcdctlAsync(["get", "health"], member)));
     }
 }

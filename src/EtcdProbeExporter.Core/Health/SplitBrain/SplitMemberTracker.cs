@@ -40,6 +40,9 @@ internal sealed class SplitMemberTracker
         Members = members;
     }
 
+    /// <summary>Forgets which member responded at each endpoint. Call this when the first probe round corrects the cluster ID.</summary>
+    public void ForgetSeenMembers() => _seen = _seen.Clear();
+
     private static string GetKey(EndpointHealth endpoint) => endpoint.Probes.Address.Authority;
 
     private void RecordMembers(List<EndpointHealth> mainEndpoints, IReadOnlyList<EndpointHealth> endpoints, ClusterView view)

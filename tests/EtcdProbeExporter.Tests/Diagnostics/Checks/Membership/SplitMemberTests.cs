@@ -3,6 +3,7 @@ using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Results;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
@@ -57,6 +58,56 @@ public sealed class SplitMemberTests
         ExplainedAlerts.FindStep(diagnosis, AlertCatalog.SplitBrainPage, "").Should().BeSameAs(diagnosis.FirstStep);
         new ClusterReport(diagnosis).Headline.Should().Mention("m3", "split brain").And.NotContainAny("writable", "succeed");
         diagnosis.Findings.Should().NotContain(finding => finding.Text.Contains("not probed"));
+    }
+
+    [Fact]
+    public void Member_that_responds_first_in_the_first_round_is_not_taken_for_the_original_cluster()
+    {
+        _clusterId = OtherClusterId;
+        Diagnose(Pending(1), Pending(2), Separate);
+        _clusterId = TestMembers.ClusterId;
+
+        var diagnosis = Diagnose(Member(1), Member(2), Separate);
+
+        FormatStep(diagnosis).Should().Be("split_off m3");
+        diagnosis.State.Changes.ClusterIdChange.Should().BeNull();
+    }
+
+    [Fact]
+    public void Original_cluster_is_recognized_while_a_discovered_member_awaits_its_first_probe()
+    {
+        var original = Member(3);
+        Diagnose(Member(1), Member(2), original);
+        Diagnose(Member(1), Member(2), original, Pending(4));
+        _clusterId = OtherClusterId;
+
+        FormatStep(Diagnose(Member(1), Member(2), original, Pending(4))).Should().Be("original_cluster m3");
+    }
+
+    [Fact]
+    public void Reload_does_not_forget_which_cluster_is_the_original()
+    {
+        var original = Member(3);
+        Diagnose(Member(1), Member(2), original);
+        _clusterId = OtherClusterId;
+        var before = Diagnose(Member(1), Member(2), original).State;
+        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
+        _evaluator.ContinueFrom(before);
+
+        FormatStep(Diagnose(Member(1), Member(2), original)).Should().Be("original_cluster m3");
+    }
+
+    [Fact]
+    public void Original_cluster_is_recognized_if_the_others_return_empty_in_the_first_round_after_a_reload()
+    {
+        var original = Member(3);
+        var before = Diagnose(Refusing(1), Refusing(2), original).State;
+        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
+        _evaluator.ContinueFrom(before);
+        Diagnose(Pending(1), Pending(2), original);
+        _clusterId = OtherClusterId;
+
+        FormatStep(Diagnose(Member(1), Member(2), original)).Should().Be("original_cluster m3");
     }
 
     [Fact]
@@ -146,7 +197,7 @@ public sealed class SplitMemberTests
         FormatStep(Diagnose(Member(1, leader: 0), Failing(2, FailureReason.Timeout, null), Stopped)).Should().Be("silent m2");
     }
 
-    /// <summary>The leader has just stopped, but its endpoint has not been probed since, and the cluster still counts as writable.</summary>
+    /// <summary>The leader has just stopped, but its endpoint has not been probed since. The cluster still counts as writable.</summary>
     [Fact]
     public void Write_from_before_a_second_member_stopped_does_not_delay_the_report_of_the_outage()
     {
@@ -264,6 +315,11 @@ public sealed class SplitMemberTests
     }
 
     private static string FormatStep(Diagnosis diagnosis) => $"{diagnosis.FirstStep?.Cause.Name} {diagnosis.FirstStep?.Member}";
+
+    private static EndpointSnapshot Pending(int number) => TestClusters.CreateEndpoint(number, null) with
+    {
+        Operations = [new OperationSnapshot(ProbeOperation.Get, null, null, TimeSpan.Zero)],
+    };
 
     private EndpointSnapshot Member(int number, ulong leader = 1) =>
         TestClusters.CreateEndpoint(number, TestMembers.Status((ulong)number, leader, cluster: _clusterId)) with
