@@ -38,6 +38,8 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
 
     public EndpointAddress Address { get; }
 
+    public ulong ClusterId { get; set; } = 0xc1;
+
     public ulong Leader { get; set; }
 
     public ulong Term { get; set; } = 7;
@@ -98,5 +100,5 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
 
     private Member ToMember() => new() { ID = _id, Name = $"m{_id}", ClientURLs = { Address.ToString() } };
 
-    private ResponseHeader CreateHeader() => new() { ClusterId = 0xc1, MemberId = _id, Revision = 40, RaftTerm = Term };
+    private ResponseHeader CreateHeader() => new() { ClusterId = ClusterId, MemberId = _id, Revision = 40, RaftTerm = Term };
 }

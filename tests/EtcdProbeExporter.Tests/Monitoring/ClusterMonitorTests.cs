@@ -57,6 +57,28 @@ public sealed class ClusterMonitorTests : IDisposable
     }
 
     [Fact]
+    public async Task Previous_cluster_ID_survives_a_second_reload_before_the_first_round()
+    {
+        await using var member = await FakeEtcdMember.StartAsync(1);
+        var configuration = ClusterConfiguration.Default with { Endpoints = [member.Address] };
+        using var first = CreateMonitor();
+        using var second = CreateMonitor();
+        using var third = CreateMonitor();
+        var originalId = member.ClusterId;
+        await new ClusterCheck(first).RunAsync(_ => { }, _stop.Token);
+        member.ClusterId++;
+        await first.Prober.RefreshStatusAsync(TimeSpan.FromMinutes(1), _stop.Token);
+        first.Evaluate();
+
+        second.ContinueFrom(first);
+        third.ContinueFrom(second);
+
+        third.Evaluate().PreviousClusterId.Should().Be(originalId);
+
+        ClusterMonitor CreateMonitor() => new(TestDependencies.CreateClusterContext(configuration), FeatureProbes.All);
+    }
+
+    [Fact]
     public async Task Monitor_evaluates_repeatedly_until_canceled()
     {
         var run = _monitor.RunAsync(_stop.Token);
