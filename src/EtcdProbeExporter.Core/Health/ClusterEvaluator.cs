@@ -71,8 +71,8 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public ClusterState Evaluate(ClusterSnapshot probes, Instant now)
     {
-        var idChange = UpdateClusterId(probes.ClusterId);
-        if (probes.IsFirstRoundComplete)
+        var idChange = UpdateClusterId(probes);
+        if (probes.Endpoints.All(endpoint => endpoint.IsFirstStatusComplete))
         {
             _establishedClusterId = _clusterId;
         }
@@ -142,11 +142,11 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     }
 
     /// <summary>
-    /// Records the cluster ID. If it replaces another one, forgets the old cluster. Returns the change if the old ID was established.
+    /// Records the cluster ID. If it replaces another one, forgets the old cluster. Returns the change, unless it only corrects the ID.
     /// </summary>
-    private ClusterIdChange? UpdateClusterId(ulong? reportedId)
+    private ClusterIdChange? UpdateClusterId(ClusterSnapshot probes)
     {
-        if (reportedId is not { } id)
+        if (probes.ClusterId is not { } id)
         {
             return null;
         }
@@ -162,7 +162,9 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         ResetHistory();
 
         // Until all endpoints have been probed, the ID depends on which ones respond first. That does not show which cluster is older.
-        if (previousId != _establishedClusterId)
+        // A cluster without a leader still counts as the previous one, because a member whose peers have lost their data has no quorum.
+        var hasLeader = probes.Endpoints.Any(endpoint => endpoint.Status is { HasLeader: true } status && status.ClusterId == previousId);
+        if (previousId != _establishedClusterId && hasLeader)
         {
             _splitMembers.ForgetSeenMembers();
             return null;

@@ -51,7 +51,10 @@ internal sealed record ClusterState(
     /// <summary>Whether the member list changed within <see cref="MembershipChangeDuration"/>. A one-off check cannot tell.</summary>
     public bool IsMembershipChanging { get => field && !IsSingleCheck; init; }
 
-    /// <summary>The ID that the cluster had before it last changed, or null if the exporter has seen no change.</summary>
+    /// <summary>
+    /// The ID that the cluster had before it last changed, or null if the exporter has seen no change. A cluster that has a leader and was
+    /// merely the first to respond does not count.
+    /// </summary>
     public ulong? PreviousClusterId { get; init; }
 
     /// <summary>The result of the latest hash comparison between the members, or null if there has been none.</summary>

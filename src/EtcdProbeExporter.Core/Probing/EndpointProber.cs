@@ -114,6 +114,7 @@ internal sealed class EndpointProber : IDisposable
             Kind = kind,
             Operations = [.. operations, .. optional.FindAll<OperationSnapshot>()],
             Unsupported = Endpoint.Unsupported.All,
+            IsFirstStatusComplete = Endpoint.Member.IsFirstStatusComplete,
             Sample = representsMember ? GetCurrentSample() : null,
             LastMemberId = representsMember ? lastMemberId : null,
 

@@ -157,6 +157,11 @@ internal sealed record EndpointSnapshot
     public bool IsFirstRoundComplete => Operations.All(o => o.IsFirstTickComplete || o.Operation == ProbeOperation.Watch
         || (Status is { IsLearner: true } && o.Operation is ProbeOperation.Put or ProbeOperation.Get));
 
+    /// <summary>
+    /// Whether the first Status request has succeeded or failed. It is sent at the start, while the first round takes up to an interval.
+    /// </summary>
+    public bool IsFirstStatusComplete { get => field || IsFirstRoundComplete; init; }
+
     /// <summary>Whether the result of a scheduled operation has expired. The watch has no result while cluster puts fail.</summary>
     public bool HasOverdueProbe => Operations.Any(o => o.IsOverdue && o.Operation != ProbeOperation.Watch);
 

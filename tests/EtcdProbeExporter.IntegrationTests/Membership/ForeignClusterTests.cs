@@ -11,6 +11,8 @@ namespace EtcdProbeExporter.IntegrationTests.Membership;
 /// </summary>
 public sealed class ForeignClusterTests
 {
+    private const string ProtectSurvivor = "look m0 original_cluster";
+
     [EtcdFact]
     public async Task Foreign_endpoint_is_never_written_to_and_stays_foreign_during_an_outage()
     {
@@ -74,52 +76,81 @@ public sealed class ForeignClusterTests
         recorder.GetStates(foreign).Should().NotBeEmpty().And.NotContain("foreign");
     }
 
-    /// <summary>Only m0 still has the data, but nothing shows that without a history.</summary>
+    /// <summary>Only m0 still has the data. The step names it only if it responds before the others.</summary>
     [EtcdFact]
     [Trait("EachRelease", "yes")]
     public async Task Check_and_a_new_exporter_stop_all_writers_if_the_majority_has_lost_its_data()
     {
+        string[] stopAllWriters = ["look  split_brain", ProtectSurvivor];
         await using var etcd = await EtcdCluster.StartAsync();
         var emptied = etcd.Members.Skip(1).ToList();
         await Task.WhenAll(emptied.Select(member => member.KillAsync()));
-        var peers = string.Join(',', emptied.Select(m => $"{m.Name}={etcd.GetNode(m).PeerUrl}"));
-        await StartEmptyAsync(etcd, emptied, ["--initial-cluster", peers]);
+        await StartEmptyAsync(etcd, emptied, GetOwnClusterArguments(etcd, emptied));
 
         var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "-o", "json"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
-        FirstStepQueries.FormatStep(check.Output).Should().Be("look  split_brain");
+        FirstStepQueries.FormatStep(check.Output).Should().BeOneOf(stopAllWriters);
         check.Output.Should().Contain("stop all writing clients");
-        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  split_brain", "the step is to stop all writers");
+        await FirstStepQueries.WaitForStepAsync(exporter, stopAllWriters.Contains, "the step is to stop all writers");
     }
 
-    /// <summary>The new cluster lists the peer URL of m0. That m0 responded first does not show which side has the data.</summary>
+    /// <summary>A member that is still starting accepts connections, but does not respond yet, like a frozen one.</summary>
     [EtcdFact]
-    public async Task New_exporter_stops_all_writers_and_takes_no_side_if_the_minority_responds_first()
+    public async Task New_exporter_protects_the_survivor_if_the_empty_members_respond_late()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         var emptied = etcd.Members.Skip(1).ToList();
         await Task.WhenAll(emptied.Select(member => member.KillAsync()));
-        await StartEmptyAsync(etcd, emptied, ["--initial-cluster-token", "another"]);
+        await StartEmptyAsync(etcd, emptied, GetOwnClusterArguments(etcd, emptied));
+        await Condition.EventuallyAsync(
+            () => etcd.EtcdctlAsync(["endpoint", "status", "-w", "fields"], etcd.Members[0]),
+            status => status.Contains("\"Leader\" : 0\n", StringComparison.Ordinal),
+            Condition.Deadline,
+            "the survivor has no leader");
 
         await using var exporter = await StartWithLateMembersAsync(etcd.Endpoints, emptied);
 
-        await exporter.EventuallyAsync(s => emptied.All(m => s.State(m) == "healthy"), "the new cluster is the main one");
-        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  split_brain", "the step is to stop all writers");
+        await VerifySurvivorIsProtectedAsync(exporter, emptied);
+    }
+
+    /// <summary>The long interval keeps the first probe round open, and the survivor's first status still has a leader.</summary>
+    [EtcdFact]
+    public async Task Survivor_is_protected_if_the_others_return_empty_in_the_first_probe_round()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var emptied = etcd.Members.Skip(1).ToList();
+        var port = Ports.Next();
+        await using var exporter = await StartDuringAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "15s"], port, ReplaceDataAsync());
+
+        await VerifySurvivorIsProtectedAsync(exporter, emptied);
+
+        async Task ReplaceDataAsync()
+        {
+            await WaitForEvaluatedMembersAsync(port, etcd.Members.Count);
+            await Task.WhenAll(emptied.Select(member => member.KillAsync()));
+            await StartEmptyAsync(etcd, emptied, GetOwnClusterArguments(etcd, emptied));
+        }
     }
 
     [EtcdFact]
     public async Task Exporter_that_starts_during_an_outage_protects_the_survivor_if_the_others_return_empty()
     {
-        const string ProtectSurvivor = "look m0 original_cluster";
         await using var etcd = await EtcdCluster.StartAsync();
         var emptied = etcd.Members.Skip(1).ToList();
         await Task.WhenAll(emptied.Select(member => member.KillAsync()));
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
         await StartEmptyAsync(etcd, emptied, ["--initial-cluster-token", "another"]);
-        await FirstStepQueries.WaitForStepAsync(exporter, step => step == ProtectSurvivor, "the step protects the survivor");
 
+        await VerifySurvivorIsProtectedAsync(exporter, emptied);
+    }
+
+    /// <summary>Follows the runbook until the empty members are stopped. No step may then start them.</summary>
+    private static async Task VerifySurvivorIsProtectedAsync(ExporterProcess exporter, List<EtcdMember> emptied)
+    {
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == ProtectSurvivor, "the step protects the survivor");
         await Task.WhenAll(emptied.Select(member => member.KillAsync()));
         await exporter.EventuallyAsync(s => emptied.All(m => s.State(m) == "unreachable"), "the empty members are stopped");
         FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Be(ProtectSurvivor);
@@ -130,22 +161,39 @@ public sealed class ForeignClusterTests
     {
         await Task.WhenAll(late.Select(member => member.FreezeAsync()));
         var port = Ports.Next();
-        var thawing = ThawAsync();
-        var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", endpoints, "--probe.interval", "2s", "--probe.timeout", "20s"], listenPort: port);
-        await thawing;
-        return exporter;
+        return await StartDuringAsync(["--endpoints", endpoints, "--probe.interval", "2s", "--probe.timeout", "20s"], port, ThawAsync());
 
         async Task ThawAsync()
         {
-            await Condition.EventuallyAsync(
-                async () => await PlainHttp.TryGetAsync($"http://127.0.0.1:{port}/metrics") ?? "",
-                metrics => metrics.Contains("etcd_probe_member_info{", StringComparison.Ordinal),
-                Condition.Deadline,
-                "an endpoint has been evaluated");
+            await WaitForEvaluatedMembersAsync(port, 1);
             await Task.WhenAll(late.Select(member => member.ThawAsync()));
         }
     }
+
+    /// <summary>Starts an exporter, and waits for a task that runs during its first probe round.</summary>
+    private static async Task<ExporterProcess> StartDuringAsync(string[] arguments, int port, Task task)
+    {
+        var exporter = await ExporterProcess.StartAsync(arguments, listenPort: port);
+        try
+        {
+            await task;
+            return exporter;
+        }
+        catch
+        {
+            await exporter.DisposeAsync();
+            throw;
+        }
+    }
+
+    private static Task<string> WaitForEvaluatedMembersAsync(int port, int count) => Condition.EventuallyAsync(
+        async () => await PlainHttp.TryGetAsync($"http://127.0.0.1:{port}/metrics") ?? "",
+        metrics => metrics.AsSpan().Count("etcd_probe_member_info{") >= count,
+        Condition.Deadline,
+        $"{count} or more members have been evaluated");
+
+    private static string[] GetOwnClusterArguments(EtcdCluster etcd, List<EtcdMember> members) =>
+        ["--initial-cluster", string.Join(',', members.Select(m => $"{m.Name}={etcd.GetNode(m).PeerUrl}"))];
 
     private static async Task StartEmptyAsync(EtcdCluster etcd, List<EtcdMember> members, string[] arguments)
     {

@@ -12,6 +12,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
 {
     private volatile StatusSample? _sample;
     private volatile MemberListResult _memberList = MemberListResult.None;
+    private volatile bool _isFirstStatusComplete;
     private ulong _lastId; // 0 means no member (raft's None).
 
     /// <summary>The endpoint's label.</summary>
@@ -37,6 +38,9 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
 
     public MemberListResult MemberList => _memberList;
 
+    /// <inheritdoc cref="EndpointSnapshot.IsFirstStatusComplete"/>
+    public bool IsFirstStatusComplete => _isFirstStatusComplete;
+
     /// <summary>Returns the history of the member's own metrics, without samples that came from another member.</summary>
     public MemberMetricsHistory GetMetrics(MemberMetricsStore store) => store.Get(endpoint).Verify(LastId);
 
@@ -44,6 +48,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     {
         _sample = sample;
         RecordIds(sample?.Status.ClusterId, sample?.Status.MemberId);
+        _isFirstStatusComplete = true;
     }
 
     public void RecordIds(ulong? clusterId, ulong? memberId)

@@ -74,6 +74,26 @@ public sealed class SplitMemberTests
     }
 
     [Fact]
+    public void Member_without_a_leader_that_responds_first_is_taken_for_the_original_cluster()
+    {
+        var original = Member(3, leader: 0);
+        Diagnose(Pending(1), Pending(2), original);
+        _clusterId = OtherClusterId;
+
+        FormatStep(Diagnose(Member(1), Member(2), original)).Should().Be("original_cluster m3");
+    }
+
+    [Fact]
+    public void Original_cluster_is_recognized_if_the_others_failed_their_first_status_request_and_then_return_empty()
+    {
+        var original = Member(3);
+        Diagnose(Pending(1) with { IsFirstStatusComplete = true }, Pending(2) with { IsFirstStatusComplete = true }, original);
+        _clusterId = OtherClusterId;
+
+        FormatStep(Diagnose(Member(1), Member(2), original)).Should().Be("original_cluster m3");
+    }
+
+    [Fact]
     public void Original_cluster_is_recognized_while_a_discovered_member_awaits_its_first_probe()
     {
         var original = Member(3);
