@@ -73,6 +73,18 @@ public sealed class SplitMemberTests
         diagnosis.State.Changes.ClusterIdChange.Should().BeNull();
     }
 
+    /// <summary>The main cluster lists the same name and peer URL, but its member never responded at this address.</summary>
+    [Fact]
+    public void Endpoint_that_responds_first_does_not_count_as_a_former_member_of_the_main_cluster()
+    {
+        _members = Unadvertised;
+        _clusterId = OtherClusterId;
+        Diagnose(Pending(1), Pending(2), Separate);
+        _clusterId = TestMembers.ClusterId;
+
+        Diagnose(Member(1), Member(2), Separate).FirstStep!.Cause.Name.Should().Be("foreign");
+    }
+
     [Fact]
     public void Member_without_a_leader_that_responds_first_is_taken_for_the_original_cluster()
     {
