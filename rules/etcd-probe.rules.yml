@@ -566,8 +566,8 @@ groups:
       dashboard_url: >-
         {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
         }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
-  # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
-  # An exporter that restarts with etcd cannot count that, so resets() finds it in the stored revisions. A reboot can rename its pod.
+  # Pages at once, and for an hour, if the whole cluster restarts at a lower revision: with the same ID, or empty with a new one.
+  # An exporter that restarts with etcd cannot count that, so resets() finds the first case in the stored revisions. A reboot can rename its pod.
   # During a split brain, the revision alternates between the two sides.
   # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
   - alert: EtcdDataRolledBack
@@ -710,8 +710,8 @@ groups:
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdFaultToleranceExhausted'}[2m])" $labels.etcd_cluster | query)
         (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Repair the
-        unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other
-        member until it is back.{{ end }}
+        unavailable member, and start it unless it must stay stopped or the running members have lost keys. If etcdctl member list lacks
+        one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-

@@ -471,7 +471,7 @@ groups:
             Do now: Back up every member's data directory. Do not restart or defragment any member.
           runbook_url: etcd-probe-exporter runbook EtcdConsistencyViolation
 
-      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
+      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision: with the same ID, or empty with a new one.
       # An exporter that restarts with etcd cannot count that, so resets() finds it in the stored revisions. A reboot can rename its pod.
       # During a split brain, the revision alternates between the two sides.
       # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.

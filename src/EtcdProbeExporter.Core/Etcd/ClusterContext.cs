@@ -40,7 +40,8 @@ internal sealed record ClusterContext
 
     public ProbeKeys Keys => field ??= new(Probe.KeyPrefix);
 
-    public ClusterIdentity Identity { get; } = new();
+    /// <summary>The cluster ID and its votes. A monitor that continues a <c>ClusterHistory</c> replaces them with the history's.</summary>
+    public ClusterIdentity Identity { get; init; } = new();
 
     public MemberMetricsStore MemberMetrics { get; } = new();
 

@@ -4,12 +4,13 @@ namespace EtcdProbeExporter.Etcd;
 /// Determines the ID of the monitored cluster from the IDs that its endpoints report. The ID is settled once more than half of the
 /// endpoints have reported it. After that, neither unresponsive endpoints nor a single endpoint of another cluster can change it. It
 /// changes only when a majority of the endpoints that reported it agree on a different ID, as happens after a restore with a new cluster
-/// token. This class is thread-safe.
+/// token. An endpoint is identified by its authority, because a reload can rename it. This class is thread-safe.
 /// </summary>
 internal sealed class ClusterIdentity
 {
     private readonly Lock _lock = new();
-    private readonly List<string> _endpoints = []; // In configuration order, which breaks ties.
+    // In configuration order, which breaks ties. During a reload, an endpoint is listed once for each configuration that probes it.
+    private readonly List<string> _endpoints = [];
     // The last reported ID is kept while an endpoint is unresponsive.
     private readonly Dictionary<string, ulong> _reportedIds = new(StringComparer.Ordinal);
     private readonly HashSet<string> _confirmedEndpoints = new(StringComparer.Ordinal); // Endpoints that have reported the settled ID.
@@ -40,6 +41,15 @@ internal sealed class ClusterIdentity
         }
     }
 
+    /// <summary>Returns whether the endpoint reported the ID of the monitored cluster when it last responded.</summary>
+    public bool HasLastReportedId(string endpoint)
+    {
+        lock (_lock)
+        {
+            return _reportedIds.TryGetValue(endpoint, out var reportedId) && reportedId == _id;
+        }
+    }
+
     public void Add(string endpoint)
     {
         lock (_lock)
@@ -48,13 +58,21 @@ internal sealed class ClusterIdentity
         }
     }
 
-    public void Remove(string endpoint)
+    public void Remove(params IEnumerable<string> endpoints)
     {
         lock (_lock)
         {
-            _endpoints.Remove(endpoint);
-            _reportedIds.Remove(endpoint);
-            _confirmedEndpoints.Remove(endpoint);
+            foreach (var endpoint in endpoints)
+            {
+                _endpoints.Remove(endpoint);
+                if (!_endpoints.Contains(endpoint))
+                {
+                    _reportedIds.Remove(endpoint);
+                    _confirmedEndpoints.Remove(endpoint);
+                }
+            }
+
+            UpdateId();
         }
     }
 
@@ -70,24 +88,30 @@ internal sealed class ClusterIdentity
             }
 
             _reportedIds[endpoint] = clusterId;
-            if (_isSettled)
-            {
-                UpdateSettledId();
-            }
-            else
-            {
-                UpdateTentativeId();
-            }
+            UpdateId();
+        }
+    }
+
+    private void UpdateId()
+    {
+        if (_isSettled)
+        {
+            UpdateSettledId();
+        }
+        else
+        {
+            UpdateTentativeId();
         }
     }
 
     private void UpdateTentativeId()
     {
         // The first group wins a tie.
-        var largestGroup = _endpoints.Where(_reportedIds.ContainsKey).GroupBy(e => _reportedIds[e]).MaxBy(g => g.Count());
+        var endpoints = _endpoints.Distinct().ToList();
+        var largestGroup = endpoints.Where(_reportedIds.ContainsKey).GroupBy(e => _reportedIds[e]).MaxBy(g => g.Count());
         if (largestGroup is not null)
         {
-            SetId(largestGroup.Key, isSettled: largestGroup.Count() > _endpoints.Count / 2);
+            SetId(largestGroup.Key, isSettled: largestGroup.Count() > endpoints.Count / 2);
         }
     }
 

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Health.Consistency;
 using EtcdProbeExporter.Health.SplitBrain;
 using EtcdProbeExporter.Health.Stalls;
 using EtcdProbeExporter.Probing;
@@ -11,287 +7,61 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Health;
 
 /// <summary>
-/// Turns each snapshot of probe results into a <see cref="ClusterState"/>. It keeps the context that later evaluations need: past leaders,
-/// leadership claims, acknowledged writes and the member list. This class performs no I/O and reads no clock. Evaluations must not overlap,
-/// but <see cref="OnProbeEvent"/> may be called from any thread.
+/// Turns each snapshot of one configuration's probe results into a <see cref="ClusterState"/>. It evaluates the endpoints, and passes them
+/// to the <see cref="ClusterHistory"/>. This class performs no I/O and reads no clock. Evaluations must not overlap.
 /// </summary>
-/// <param name="claimRetention">See <see cref="SplitBrainDetector"/>.</param>
-/// <param name="stallGracePeriod">See <see cref="EndpointHealthEvaluator"/>. If null, the maximum grace period is used.</param>
-/// <param name="raftTiming">If null, etcd's default election timeout is assumed.</param>
-internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod? stallGracePeriod = null, RaftTiming? raftTiming = null)
+internal sealed class ClusterEvaluator
 {
-    private const int MaxRetained = 5;
-
-    private readonly TimeSpan _maxElectionDuration = (raftTiming ?? RaftTiming.Default).MaxElectionDuration;
-    private readonly EndpointHealthEvaluator _endpointEvaluator = new(stallGracePeriod ?? StallGracePeriod.Max);
-    private readonly SplitBrainDetector _splitBrain = new(claimRetention, raftTiming);
-    private readonly SharedIdDetector _sharedIds = new();
-    private readonly SplitMemberTracker _splitMembers = new();
-    private readonly LeadershipTracker _leadership = new();
-    private readonly ConsistencyChecker _consistency = new();
-    private readonly Lock _lock = new(); // Probes report to the consistency checker concurrently.
-    private readonly List<ConsistencyViolation> _pendingViolations = []; // Reported since the latest evaluation.
-    private readonly HashSet<string> _endpointsWithCurrentList = new(StringComparer.Ordinal);
+    private readonly TimeSpan _claimRetention;
+    private readonly RaftTiming _raftTiming;
+    private readonly EndpointHealthEvaluator _endpointEvaluator;
     private IReadOnlyList<EndpointHealth> _endpointHealth = [];
-    private ImmutableList<RecordedViolation> _violations = [];
-    private ImmutableList<RecordedRestore> _restores = [];
-    private IReadOnlyList<ClusterMember>? _memberList;
-    private IReadOnlyList<IReadOnlyList<ClusterMember>> _supersededLists = [];
-    private ulong? _previousClusterId;
-    private ulong? _clusterId;
-    private ulong? _establishedClusterId; // The latest ID that was in effect after all endpoints had been probed.
-    private Instant? _leaderlessSince;
-    private Instant? _membershipChangedAt;
-    private bool _didListsDiffer;
+    private ClusterHistory? _standbyHistory;
 
-    /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
-    public bool NeedsStatusRefresh =>
-        _splitBrain.NeedsStatusRefresh || _sharedIds.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
-
-    /// <summary>Whether a consistency violation, confirmed or suspected, is waiting for an evaluation.</summary>
-    public bool HasPendingViolations
+    /// <param name="claimRetention">See <see cref="SplitBrainDetector"/>.</param>
+    /// <param name="stallGracePeriod">See <see cref="EndpointHealthEvaluator"/>. If null, the maximum grace period is used.</param>
+    /// <param name="raftTiming">If null, etcd's default election timeout is assumed.</param>
+    /// <param name="history">The history, or null for a new one. If another evaluator owns it, this one starts on standby.</param>
+    public ClusterEvaluator(
+        TimeSpan claimRetention, StallGracePeriod? stallGracePeriod = null, RaftTiming? raftTiming = null, ClusterHistory? history = null)
     {
-        get
+        _claimRetention = claimRetention;
+        _raftTiming = raftTiming ?? RaftTiming.Default;
+        _endpointEvaluator = new EndpointHealthEvaluator(stallGracePeriod ?? StallGracePeriod.Max);
+        History = history ?? new ClusterHistory(new ClusterIdentity());
+        if (History.Owner is null)
         {
-            lock (_lock)
-            {
-                return _pendingViolations.Count > 0 || _consistency.HasPendingViolations;
-            }
+            TakeOver();
         }
     }
 
-    /// <summary>Takes over what a reload must not forget from the latest state of the previous configuration.</summary>
-    public void ContinueFrom(ClusterState previous)
+    public ClusterHistory History { get; }
+
+    /// <summary>Whether the evaluator of another configuration owns the history. The states are then not fit to be reported.</summary>
+    public bool IsOnStandby => History.Owner != this;
+
+    /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
+    public bool NeedsStatusRefresh => History.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
+
+    /// <summary>Makes this evaluator the one that continues the history.</summary>
+    public void TakeOver()
     {
-        _splitMembers.Members = previous.View.SplitMembers;
-        _previousClusterId = previous.PreviousClusterId;
-        _establishedClusterId = previous.View.MainClusterId;
+        History.SetOwner(this, _claimRetention, _raftTiming);
+        _standbyHistory = null;
     }
 
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public ClusterState Evaluate(ClusterSnapshot probes, Instant now)
     {
-        var idChange = UpdateClusterId(probes);
-        if (probes.Endpoints.All(endpoint => endpoint.IsFirstStatusComplete))
-        {
-            _establishedClusterId = _clusterId;
-        }
-
         _endpointHealth = _endpointEvaluator.Evaluate(_endpointHealth, probes, now);
-        var memberEndpoints = _endpointHealth.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
-        _sharedIds.Update(memberEndpoints);
-        var view = ClearToleranceIfLeaderless(CreateView(memberEndpoints, probes), now);
-        RecordMembershipChange(view, now);
-        UpdateMemberList(view.MemberList, memberEndpoints);
-        _splitMembers.Update(memberEndpoints, view, _previousClusterId);
-        view = view with { SplitMembers = _splitMembers.Members };
-
-        // Consistency comes first. A restore resets the split-brain and leadership history, and a violation can confirm a split brain.
-        var consistency = CheckConsistency(view);
-        RecordRestore(consistency.Restore, probes.TakenAtUtc);
-        RecordViolations(consistency, probes.TakenAtUtc, now);
-
-        var splitBrain = _splitBrain.Evaluate(memberEndpoints, view, now, _sharedIds.ConfirmedEndpoints);
-        var leadershipChanges = _leadership.Update(view, now, probes.TakenAtUtc);
-        return new ClusterState(probes, _endpointHealth, view, splitBrain)
-        {
-            LeaderSince = view.Leader is null ? null : _leadership.LastLeader?.Since,
-            PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
-            IsLeaderTermUnknown = view.Leader is not null && _leadership.LeaderTerm is null,
-            RecentElections = _leadership.RecentElections,
-            IsMembershipChanging = _membershipChangedAt is { } changedAt && now - changedAt < ClusterState.MembershipChangeDuration,
-            Violations = _violations,
-            PreviousClusterId = _previousClusterId,
-            Restores = _restores,
-            Changes = new StateChanges(leadershipChanges, consistency.All)
-            {
-                Restore = consistency.Restore,
-                ClusterIdChange = idChange,
-            },
-        };
+        return History.Update(this, _endpointHealth, probes, now) ?? EvaluateOnStandby(probes, now);
     }
 
-    /// <summary>Passes an acknowledged write or a linearizable read to the consistency checker.</summary>
-    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
+    /// <summary>Discovery and sampling need a state during the first probe round, whose partial results must not enter the history.</summary>
+    private ClusterState EvaluateOnStandby(ClusterSnapshot probes, Instant now)
     {
-        if (probeEvent is not ProbeEvent.Finished { Result: { Response: { Evidence: { } evidence } response } result })
-        {
-            return;
-        }
-
-        lock (_lock)
-        {
-            if (result.Operation == ProbeOperation.Put)
-            {
-                _consistency.OnWriteAcknowledged(response, evidence.Key, result.EndedAt);
-            }
-            else if (evidence.Key is { } key)
-            {
-                _consistency.OnLinearizableRead(response, key, evidence.ModRevision, result.SentAt, result.EndedAt);
-            }
-        }
+        _standbyHistory ??= new ClusterHistory(History.Identity);
+        _standbyHistory.SetOwner(this, _claimRetention, _raftTiming);
+        return _standbyHistory.Update(this, _endpointHealth, probes, now)!;
     }
-
-    /// <summary>Adds a violation that was detected elsewhere to the next evaluation. May be called from any thread.</summary>
-    public void ReportViolation(ConsistencyViolation violation)
-    {
-        lock (_lock)
-        {
-            _pendingViolations.Add(violation);
-        }
-    }
-
-    /// <summary>
-    /// Records the cluster ID. If it replaces another one, forgets the old cluster. Returns the change, unless it only corrects the ID.
-    /// </summary>
-    private ClusterIdChange? UpdateClusterId(ClusterSnapshot probes)
-    {
-        if (probes.ClusterId is not { } id)
-        {
-            return null;
-        }
-
-        var previousId = _clusterId ?? id;
-        _clusterId = id;
-        if (id == previousId)
-        {
-            return null;
-        }
-
-        _memberList = null;
-        ResetHistory();
-
-        // Until all endpoints have been probed, the ID depends on which ones respond first. That does not show which cluster is older.
-        // A cluster without a leader still counts as the previous one, because a member whose peers have lost their data has no quorum.
-        var hasLeader = probes.Endpoints.Any(endpoint => endpoint.Status is { HasLeader: true } status && status.ClusterId == previousId);
-        if (previousId != _establishedClusterId && hasLeader)
-        {
-            _splitMembers.ForgetSeenMembers();
-            return null;
-        }
-
-        _previousClusterId = previousId;
-        return new ClusterIdChange(previousId, id);
-    }
-
-    private ClusterView CreateView(IReadOnlyList<EndpointHealth> memberEndpoints, ClusterSnapshot probes) =>
-        ClusterView.Create(memberEndpoints, new ClusterViewContext
-        {
-            ClusterId = _clusterId,
-            MemberList = _memberList,
-            SupersededMemberLists = _supersededLists,
-            UpToDateEndpoints = _endpointsWithCurrentList,
-            ClaimedSince = _splitBrain.ClaimedSince,
-            EndpointsWithSharedId = _sharedIds.SuspectedEndpoints,
-
-            // Unlike a put, the cluster probe's read can fail over to an endpoint of another cluster.
-            ServesQuorumRequests = probes.IsWritable
-                ?? (probes.GetLastResult(ProbeOperation.Get) is { Succeeded: true, Response: { } read } && read.ClusterId == _clusterId),
-        });
-
-    /// <summary>
-    /// Marks the failure tolerance as unknown if there is still no leader after an election should have finished. For example, five members
-    /// partitioned into groups of two, two and one all respond, but none accepts writes. A positive tolerance is unknown at once while no
-    /// voting member is healthy, as when slow disks make every election fail.
-    /// </summary>
-    private ClusterView ClearToleranceIfLeaderless(ClusterView view, Instant now)
-    {
-        if (view.HasLeader is true or null)
-        {
-            _leaderlessSince = null;
-
-            // Members that the exporter cannot query may have a leader. The members that report none are then cut off from it.
-            var doAllReportNoLeader = view.Members.Count > 0 && view.DistinctLeaderCount == 0;
-            var isDoubtful = doAllReportNoLeader && view is { FailureTolerance: > 0, HealthyVoterCount: 0 };
-            return isDoubtful ? view with { FailureTolerance = null } : view;
-        }
-
-        _leaderlessSince ??= now;
-        var isElectionOverdue = now - _leaderlessSince.Value >= _maxElectionDuration;
-        var isUnknown = isElectionOverdue ? view.FailureTolerance >= 0 : view is { FailureTolerance: > 0, HealthyVoterCount: 0 };
-        return isUnknown ? view with { FailureTolerance = null } : view;
-    }
-
-    /// <summary>A change shows first in the list of one endpoint, and then in the list that most endpoints report.</summary>
-    private void RecordMembershipChange(ClusterView view, Instant now)
-    {
-        var listsDiffer = view.DistinctMemberListCount > 1;
-        var hasListChanged = _memberList is not null && !MemberListComparer.Instance.Equals(_memberList, view.MemberList);
-        if (!_didListsDiffer && (listsDiffer || hasListChanged))
-        {
-            _membershipChangedAt = now;
-        }
-
-        _didListsDiffer = listsDiffer;
-    }
-
-    private void UpdateMemberList(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointHealth> endpoints)
-    {
-        var previous = _memberList;
-        _memberList = list;
-        if (list is null)
-        {
-            return;
-        }
-
-        if (previous is not null && !ClusterView.HaveSameMembers(previous, list))
-        {
-            _supersededLists =
-                [.. _supersededLists.Where(old => !ClusterView.HaveSameMembers(old, list)).TakeLast(MaxRetained - 1), previous];
-            _endpointsWithCurrentList.Clear();
-        }
-
-        _endpointsWithCurrentList.UnionWith(endpoints
-            .Where(e => e.Probes.Members is { } reported && ClusterView.HaveSameMembers(reported, list))
-            .Select(e => e.Label));
-    }
-
-    private ConsistencyCheck CheckConsistency(ClusterView view)
-    {
-        lock (_lock)
-        {
-            var result = _consistency.Evaluate(view);
-            List<ConsistencyViolation> all = [.. _pendingViolations, .. result.Violations];
-            _pendingViolations.Clear();
-
-            // Separate clusters with the same IDs look like one member that keeps going back. They are a split brain.
-            var restore = _sharedIds.ConfirmedEndpoints.Count == 0 ? result.Restore : null;
-            return new ConsistencyCheck(restore, result.Violations, all);
-        }
-    }
-
-    private void RecordRestore(SnapshotRestore? restore, DateTimeOffset nowUtc)
-    {
-        if (restore is null)
-        {
-            return;
-        }
-
-        ResetHistory();
-        _restores = [.. _restores.TakeLast(MaxRetained - 1), new RecordedRestore(nowUtc, restore)];
-    }
-
-    private void RecordViolations(ConsistencyCheck consistency, DateTimeOffset nowUtc, Instant now)
-    {
-        foreach (var violation in consistency.Detected.Where(v => v.BreaksLinearizability))
-        {
-            _splitBrain.OnLinearizabilityViolation(now, violation.Description);
-        }
-
-        _violations = [.. _violations.Concat(consistency.All.Select(v => new RecordedViolation(nowUtc, v))).TakeLast(MaxRetained)];
-    }
-
-    /// <summary>Forgets the history that no longer applies after the cluster is restored or replaced.</summary>
-    private void ResetHistory()
-    {
-        _supersededLists = []; // A snapshot may contain any of the superseded lists.
-        _splitBrain.Reset();
-        _leadership.Reset();
-    }
-
-    /// <summary>The outcome of the consistency step of one evaluation.</summary>
-    /// <param name="Detected">The violations that the consistency checker confirmed.</param>
-    /// <param name="All">The violations passed to <see cref="ReportViolation"/>, followed by <paramref name="Detected"/>.</param>
-    private readonly record struct ConsistencyCheck(
-        SnapshotRestore? Restore, IReadOnlyList<ConsistencyViolation> Detected, IReadOnlyList<ConsistencyViolation> All);
 }

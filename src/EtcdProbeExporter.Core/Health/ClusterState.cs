@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
@@ -30,6 +31,15 @@ internal sealed record ClusterState(
 
     /// <summary>The last few snapshot restores detected since startup, oldest first.</summary>
     public IReadOnlyList<RecordedRestore> Restores { get; init; } = [];
+
+    /// <summary>The number of violations of each kind since startup. A kind without any is absent.</summary>
+    public ImmutableDictionary<ViolationKind, long> ViolationCounts { get; init; } = ImmutableDictionary<ViolationKind, long>.Empty;
+
+    /// <summary>The number of rollbacks since startup.</summary>
+    public long RollbackCount { get; init; }
+
+    /// <summary>The last response of each endpoint that has responded, by its authority.</summary>
+    public ImmutableDictionary<string, LastResponse> LastResponses { get; init; } = ImmutableDictionary<string, LastResponse>.Empty;
 
     /// <summary>When the exporter first saw a quorum agree on the current leader, or null while there is no leader.</summary>
     public DateTimeOffset? LeaderSince { get; init; }
@@ -108,6 +118,12 @@ internal sealed record ClusterState(
     /// <summary>Returns the endpoint with the given label, or null if there is none.</summary>
     public EndpointHealth? FindEndpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
 
+    public LastResponse? FindLastResponse(EndpointHealth endpoint) => LastResponses.GetValueOrDefault(endpoint.Probes.Address.Authority);
+
+    /// <summary>Returns whether there has been a restore or rollback, and the endpoint has not responded since.</summary>
+    public bool HasMissedRestore(EndpointHealth endpoint) =>
+        Restores is [.., var restore] && FindLastResponse(endpoint)?.FollowedRestore != restore;
+
     /// <inheritdoc cref="OptionalProbeResults.With"/>
     public ClusterState With<T>(T? result)
         where T : class => this with { OptionalResults = OptionalResults.With(result) };
@@ -125,15 +141,11 @@ internal sealed record StateChanges(LeadershipChanges Leadership, IReadOnlyList<
     public static readonly StateChanges None = new(LeadershipChanges.None, []);
 
     /// <summary>Whether any of the changes increments a counter.</summary>
-    public bool AffectsCounters => Violations.Count > 0
-        || IsRollback
-        || Leadership is not { LeaderChanged: false, TermIncreased: false, LeaderlessDuration.Ticks: 0, TermIncreasedEndpoints.Count: 0 };
+    public bool AffectsCounters =>
+        Leadership is not { LeaderChanged: false, TermIncreased: false, LeaderlessDuration.Ticks: 0, TermIncreasedEndpoints.Count: 0 };
 
     /// <summary>The restore that this evaluation confirmed, or null.</summary>
     public SnapshotRestore? Restore { get; init; }
-
-    /// <summary>Whether this evaluation confirmed that the revision of the whole cluster went back.</summary>
-    public bool IsRollback => Restore is { IsRollback: true };
 
     /// <summary>The change of cluster ID that this evaluation detected, or null.</summary>
     public ClusterIdChange? ClusterIdChange { get; init; }

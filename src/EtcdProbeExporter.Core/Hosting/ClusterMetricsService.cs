@@ -22,12 +22,8 @@ internal sealed class ClusterMetricsService : IHostedService, IDisposable
         _instruments = instruments;
         try
         {
-            Monitor = new ClusterMonitor(cluster, probes, instruments);
+            Monitor = new ClusterMonitor(cluster, probes, instruments, previous?.Monitor);
             instruments.Prober = Monitor.Prober;
-            if (previous is not null)
-            {
-                Monitor.ContinueFrom(previous.Monitor);
-            }
         }
         catch
         {

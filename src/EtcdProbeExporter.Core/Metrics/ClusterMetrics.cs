@@ -208,12 +208,12 @@ internal static class ClusterMetrics
                 + "foreign_cluster: an endpoint belongs to another cluster.",
             ["kind"],
             c => GetView(c)?.Mismatch.Kinds.Select(mismatch => new Sample(mismatch.Names.Count, mismatch.Kind)) ?? [])
-        .Counter(
+        .Total(
             "etcd_probe_cluster_rollbacks_total",
-            "Total number of times that the whole cluster restarted at a lower revision with the same cluster ID, "
-                + "as it does with empty data directories or after a restore that does not bump the revision.",
-            c => c.Probes.HasMembers ? FromBoolean(c.Changes.IsRollback) : null)
-        .Counter(
+            "Total number of times that the whole cluster restarted at a lower revision: with empty data directories, "
+                + "or from a restore that keeps the cluster ID and does not bump the revision.",
+            c => c.Probes.HasMembers ? c.RollbackCount : null)
+        .Total(
             "etcd_probe_consistency_violations_total",
             "Total number of observed violations of etcd's consistency guarantees, by kind. "
                 + "stale_linearizable_read: a read missed an earlier acknowledged write. "
@@ -223,7 +223,7 @@ internal static class ClusterMetrics
                 + "hash_mismatch: members have different data at the same revision.",
             ["kind"],
             c => c.Probes.HasMembers
-                ? EnumLabels.All<ViolationKind>().Select(kind => new Sample(c.Changes.Violations.Count(v => v.Kind == kind), kind.Label()))
+                ? EnumLabels.All<ViolationKind>().Select(kind => new Sample(c.ViolationCounts.GetValueOrDefault(kind), kind.Label()))
                 : [])
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_before_timestamp_seconds",

@@ -40,32 +40,47 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
     private readonly SteadyStateGate _steadyStateGate;
-    private ClusterState? _inheritedState;
+    private bool _awaitsHistory;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
 
     /// <param name="observer">Receives all probe events, including those of the endpoints that the constructor adds.</param>
-    public ClusterMonitor(ClusterContext cluster, OptionalProbeCatalog probes, IProbeObserver? observer = null)
+    /// <param name="previous">
+    /// The monitor of the previous configuration, if any. If it monitors the same cluster, this one gets its history in
+    /// <see cref="TakeOver"/>.
+    /// </param>
+    public ClusterMonitor(
+        ClusterContext cluster, OptionalProbeCatalog probes, IProbeObserver? observer = null, ClusterMonitor? previous = null)
     {
-        Cluster = cluster;
+        var continued = previous?.History.IsContinuedBy(cluster.Configuration, previous.Cluster.Configuration) == true ? previous : null;
+        var history = continued?.History ?? new ClusterHistory(cluster.Identity);
+        Cluster = continued is null ? cluster : cluster with { Identity = history.Identity };
+        _awaitsHistory = continued is not null;
         _observer = observer;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
         _pauseGate = new PauseGate(_time, cluster.Pauses);
         _steadyStateGate = new SteadyStateGate(cluster.Limits.SteadyEvaluations, cluster.Probe.Interval);
-        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft);
-        _stateLogger = new StateChangeLogger(cluster.Name, cluster.LoggerFactory);
+        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft, history);
+        _stateLogger = continued?._stateLogger ?? new StateChangeLogger(cluster.Name, cluster.LoggerFactory);
         _outcomeLogger = new ProbeOutcomeLogger(cluster.Name, cluster.LoggerFactory);
-        Prober = new ClusterProber(cluster, this, probes.Endpoint);
-        Sampler = new MemberMetricsSampler(cluster);
+        Prober = new ClusterProber(Cluster, this, probes.Endpoint);
+        Sampler = new MemberMetricsSampler(Cluster);
         _collectors = [.. probes.Collectors.Select(create => create(this))];
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
         _latest = Evaluate(); // A state must be available before the first probe completes.
+        if (continued is not null)
+        {
+            ContinueFrom(continued);
+        }
     }
 
     /// <summary>Occurs for each probe event, on any thread.</summary>
     public event Action<EndpointAddress?, ProbeEvent>? ProbeEventReceived;
+
+    /// <summary>Occurs before each evaluation. This is where a handler may call <see cref="TakeOver"/>.</summary>
+    public event Action<ClusterSnapshot>? Evaluating;
 
     /// <summary>Occurs for each state after the constructor's, which is only in <see cref="Latest"/>. Calls do not overlap.</summary>
     public event Action<ClusterState>? Evaluated;
@@ -73,29 +88,14 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     /// <summary>Occurs instead of <see cref="Evaluated"/> when an evaluation throws.</summary>
     public event Action? EvaluationFailed;
 
-    /// <summary>
-    /// Prepares to replace the monitor of the cluster's previous configuration. Its discovered endpoints are kept, because the configured
-    /// ones may be down. Call this before <see cref="RunAsync"/>.
-    /// </summary>
-    public void ContinueFrom(ClusterMonitor previous)
+    /// <summary>Takes the history from the previous configuration's monitor, whose states must no longer be reported.</summary>
+    public void TakeOver()
     {
-        // A broken predecessor must not fail the reload, which applies to all clusters.
-        IReadOnlyList<EndpointAddress> retained = [];
-        Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
-            .Run(() => retained = _discovery?.Retain(previous.Prober.GetSnapshot().Endpoints) ?? []);
-        foreach (var address in retained)
+        if (_awaitsHistory)
         {
-            Prober.AddDiscovered(address);
+            _awaitsHistory = false;
+            _evaluator.TakeOver();
         }
-
-        // A monitor that is replaced during its first round has not seen the whole cluster, so it passes on what it inherited.
-        _inheritedState = previous.IsFirstRoundComplete ? previous.Latest : previous._inheritedState;
-        if (_inheritedState is not null)
-        {
-            _evaluator.ContinueFrom(_inheritedState);
-        }
-
-        _collectors.ForEach(collector => collector.ContinueFrom(previous));
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>
@@ -125,17 +125,19 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     /// <inheritdoc cref="ClusterEvaluator.NeedsStatusRefresh"/>
     public bool NeedsStatusRefresh => _evaluator.NeedsStatusRefresh;
 
+    private ClusterHistory History => _evaluator.History;
+
     public T GetCollector<T>()
         where T : IEvidenceCollector => _collectors.OfType<T>().Single();
 
-    /// <inheritdoc cref="ClusterEvaluator.ReportViolation"/>
-    public void ReportViolation(ConsistencyViolation violation) => _evaluator.ReportViolation(violation);
+    /// <inheritdoc cref="ClusterHistory.ReportViolation"/>
+    public void ReportViolation(ConsistencyViolation violation) => History.ReportViolation(violation);
 
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
         ProbeEventReceived?.Invoke(endpoint, probeEvent);
         _observer?.OnProbeEvent(endpoint, probeEvent);
-        _evaluator.OnProbeEvent(endpoint, probeEvent);
+        History.OnProbeEvent(endpoint, probeEvent);
         _outcomeLogger.Write(endpoint, probeEvent);
     }
 
@@ -150,7 +152,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             return;
         }
 
-        var state = Evaluate(canSkip: !isOverdue && !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
+        var state = Evaluate(canSkip: !isOverdue && !_evaluator.NeedsStatusRefresh && !History.HasPendingViolations);
         var due = Sampler.GetDueSamples(state);
         foreach (var (endpoint, _) in due)
         {
@@ -194,7 +196,8 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         try
         {
             var snapshot = Prober.GetSnapshot();
-            if (canSkip && _steadyStateGate.ShouldSkipEvaluation(_latest, snapshot))
+            Evaluating?.Invoke(snapshot);
+            if (canSkip && _isFirstRoundComplete && _steadyStateGate.ShouldSkipEvaluation(_latest, snapshot))
             {
                 return _latest;
             }
@@ -212,8 +215,27 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         Cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => Evaluated?.Invoke(state));
         _latest = state;
         _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
-        Cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "state logging").Run(() => _stateLogger.Write(state));
+        if (!_evaluator.IsOnStandby)
+        {
+            Cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "state logging").Run(() => _stateLogger.Write(state));
+        }
+
         return state;
+    }
+
+    /// <summary>Keeps the discovered endpoints, because the configured ones may be down.</summary>
+    private void ContinueFrom(ClusterMonitor previous)
+    {
+        // A broken predecessor must not fail the reload, which applies to all clusters.
+        IReadOnlyList<EndpointAddress> retained = [];
+        Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
+            .Run(() => retained = _discovery?.Retain(previous.Prober.GetSnapshot().Endpoints) ?? []);
+        foreach (var address in retained)
+        {
+            Prober.AddDiscovered(address);
+        }
+
+        _collectors.ForEach(collector => collector.ContinueFrom(previous));
     }
 
     private ClusterState CreateState(ClusterSnapshot probes)

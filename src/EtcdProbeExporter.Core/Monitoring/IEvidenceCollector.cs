@@ -27,7 +27,7 @@ internal interface IEvidenceCollector
     /// <summary>Returns the evaluated state with the collector's results. It is called once per evaluation.</summary>
     ClusterState Attach(ClusterState state) => state;
 
-    /// <inheritdoc cref="ClusterMonitor.ContinueFrom"/>
+    /// <summary>Is called before the probes start, with the monitor of the same cluster's previous configuration.</summary>
     void ContinueFrom(ClusterMonitor previous)
     {
     }

@@ -71,17 +71,11 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     public void OnCandidateChecked(EndpointAddress address, GrpcFailure? failure) => _evidence.RecordCheck(address, failure);
 
     /// <summary>
-    /// Returns the endpoints that were discovered under the previous configuration and remain valid under this one. If none of the
-    /// configured addresses was probed before, they may belong to another cluster, so no endpoint is kept. Those that are kept
-    /// remain known to work.
+    /// Returns the endpoints that were discovered under the cluster's previous configuration and remain valid under this one. They remain
+    /// known to work.
     /// </summary>
     public IReadOnlyList<EndpointAddress> Retain(IReadOnlyList<EndpointSnapshot> previous)
     {
-        if (!cluster.SharesAddressWith(previous.Select(p => p.Address)))
-        {
-            return [];
-        }
-
         var retained = previous.Where(p => p.Source == EndpointSource.Discovered).Select(p => p.Address)
             .Where(address => !cluster.Endpoints.Any(e => e.Authority == address.Authority || e.Label == address.Label))
             .Where(_filter.Allows)

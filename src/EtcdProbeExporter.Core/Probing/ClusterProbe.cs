@@ -221,7 +221,7 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     private Task<ProbeResult> CallAsync(
         EndpointContext endpoint, EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken) =>
         Operation == ProbeOperation.Put
-            ? _key.PutAsync(client, endpoint.Address.Label, timeout, cancellationToken)
+            ? _key.PutAsync(client, endpoint.Member.Authority, timeout, cancellationToken)
             : _key.GetLinearizableAsync(client, timeout, cancellationToken);
 
     private static ProbeResult AddEndpointToFailure(EndpointContext endpoint, ProbeResult result) =>

@@ -113,7 +113,7 @@ internal sealed class ClusterProber : IDisposable
             _endpointsByLabel.TryRemove(address.Label, out _);
             _endpointLoops.Remove(prober, out var loop);
             await loop!.StopAsync();
-            Cluster.Identity.Remove(address.Label);
+            Cluster.Identity.Remove(address.Authority);
             Cluster.MemberMetrics.Remove(address.Label);
             _observer.OnProbeEvent(address, new ProbeEvent.ProbingStopped());
             prober.Dispose();
@@ -155,7 +155,11 @@ internal sealed class ClusterProber : IDisposable
     public Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         Task.WhenAll(_endpoints.Select(e => e.RefreshStatusAsync(timeout, cancellationToken)));
 
-    public void Dispose() => _endpoints.ForEach(e => e.Dispose());
+    public void Dispose()
+    {
+        _endpoints.ForEach(e => e.Dispose());
+        Cluster.Identity.Remove(_endpoints.Select(e => e.Endpoint.Address.Authority));
+    }
 
     /// <summary>Computes <see cref="ClusterSnapshot.IsWritable"/>.</summary>
     /// <param name="puts">The put probes of all endpoints and of the cluster.</param>
@@ -231,7 +235,7 @@ internal sealed class ClusterProber : IDisposable
     {
         var operations = EndpointProber.GetOperations(Cluster.Probe, _optionalProbes);
         _observer.OnProbeEvent(address, new ProbeEvent.ProbingStarted(operations, address));
-        Cluster.Identity.Add(address.Label);
+        Cluster.Identity.Add(address.Authority);
         Cluster.MemberMetrics.Register(address.Label);
         var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, Cluster, Writes, _observer);
         var prober = new EndpointProber(endpoint, source, _optionalProbes);

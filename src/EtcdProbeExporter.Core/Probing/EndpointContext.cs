@@ -38,7 +38,7 @@ internal sealed partial class EndpointContext : IDisposable
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
 
         var kindDetector = new EndpointKindDetector(address.Authority, LogKindChange);
-        Member = new MemberTracker(address.Label, cluster.Identity, kindDetector);
+        Member = new MemberTracker(address, cluster.Identity, kindDetector);
         Unsupported = new UnsupportedOperations(address.Label, cluster, kindDetector);
         Connection = new RotatingConnection(address, cluster, OnConnectAttempt);
         MemberList = new MemberListProbe(Connection, Member, cluster.Probe.Timeout, cluster.Time);

@@ -51,7 +51,7 @@ internal sealed class EndpointRequests
         var connectionsBefore = client.ConnectionCount;
         var result = await (operation switch
         {
-            ProbeOperation.Put => _key.PutAsync(client, _member.Endpoint, timeout, cancellationToken),
+            ProbeOperation.Put => _key.PutAsync(client, _member.Authority, timeout, cancellationToken),
             ProbeOperation.Get => _key.GetLinearizableAsync(client, timeout, cancellationToken),
             ProbeOperation.GetLocal => _key.GetLocalAsync(client, timeout, cancellationToken),
             _ => GetStatusAsync(client, timeout, isValidation, cancellationToken),

@@ -28,7 +28,7 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, WritePolicy writes,
     public bool IsStoredOnce { get; init; }
 
     /// <summary>Writes the key, but only to the expected cluster. The caller has asked the policy whether to skip the write.</summary>
-    /// <param name="endpoint">The label of the endpoint that the client is connected to.</param>
+    /// <param name="endpoint">The authority of the endpoint that the client is connected to.</param>
     public async Task<ProbeResult> PutAsync(EtcdClient client, string endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
         for (var isSecondPass = false; ; isSecondPass = true)

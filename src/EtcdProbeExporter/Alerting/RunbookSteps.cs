@@ -43,9 +43,12 @@ internal sealed partial class RunbookSteps
         Steps[^1].Text, subject => subject.Groups[1].Value == "node" ? "its node" : $"the {subject.Groups[1].Value}");
 
     public static RunbookSteps FromYaml(YamlMappingNode steps) =>
-        new([.. steps.Select(step => new RunbookStep(step.Key.ToString().Split(", "), step.Value.ToString()))]);
+        new([.. steps.Select(step => new RunbookStep(step.Key.ToString().Split(", "), ExpandPhrases(step.Value.ToString())))]);
 
-    [GeneratedRegex(@"\{(endpoint|member|node|cluster|permission|command)\}")]
+    private static string ExpandPhrases(string text) =>
+        text.Replace("{start_condition}", StepSafety.StartCondition, StringComparison.Ordinal);
+
+    [GeneratedRegex(@"\{(endpoint|member|node|cluster|permission|command|reason)\}")]
     private static partial Regex PlaceholderRegex();
 
     /// <summary>Matches <c>{node}</c> as well as <c>node {node}</c>, and likewise for the other placeholders.</summary>

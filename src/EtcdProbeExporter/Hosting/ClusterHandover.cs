@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Hosting;
 
@@ -20,6 +20,7 @@ internal sealed class ClusterHandover
     private Task _predecessorStopTask = Task.CompletedTask;
     private Task? _stopTask;
     private bool _isRetired; // Whether the reporter has stopped publishing.
+    private bool _isOnStandby;
     private volatile ClusterReporter? _predecessor;
 
     /// <param name="activate">Exports the reporter's series in place of the predecessor's.</param>
@@ -27,6 +28,7 @@ internal sealed class ClusterHandover
     public ClusterHandover(ClusterReporter? predecessor, TimeProvider time, Action activate, Func<Task> stop)
     {
         _predecessor = predecessor;
+        _isOnStandby = predecessor is not null;
         _time = time;
         _activate = activate;
         _stop = stop;
@@ -34,28 +36,41 @@ internal sealed class ClusterHandover
         WasPredecessorReady = predecessor?.IsReady == true;
     }
 
-    /// <summary>The reporter with the previous configuration. It is null unless this one is on standby.</summary>
+    /// <summary>The reporter with the previous configuration. It is null once this one has published.</summary>
     public ClusterReporter? Predecessor => _predecessor;
 
     public bool WasPredecessorReady { get; }
 
-    public bool MayPublish(ClusterState state)
+    /// <summary>
+    /// Retires the predecessor if the first probe round is complete. Returns whether this reporter is now the one that publishes.
+    /// </summary>
+    /// <param name="probes">The probe results, or null to end the standby in any case.</param>
+    public bool TryEndStandby(ClusterSnapshot? probes)
     {
-        var isStandbyOver = _time.GetElapsedTime(_standbyStartedAt) >= MaxStandbyDuration;
-        return _predecessor is null || state.Probes.IsFirstRoundComplete || isStandbyOver;
+        lock (_lock)
+        {
+            if (_isOnStandby && !_isRetired && IsDue())
+            {
+                _predecessor?.Handover.Retire();
+                _isOnStandby = false;
+            }
+
+            return !_isOnStandby && !_isRetired;
+        }
+
+        bool IsDue() => probes is null || probes.IsFirstRoundComplete || _time.GetElapsedTime(_standbyStartedAt) >= MaxStandbyDuration;
     }
 
-    /// <summary>Publishes the result of an evaluation unless the reporter is retired, and takes over from any predecessor.</summary>
+    /// <summary>Publishes the result of an evaluation unless the reporter is on standby or retired, and stops any predecessor.</summary>
     public void Publish(Action publish)
     {
         lock (_lock)
         {
-            if (_isRetired)
+            if (_isOnStandby || _isRetired)
             {
                 return;
             }
 
-            _predecessor?.Handover.Retire();
             publish();
             if (_predecessor is { } predecessor)
             {
@@ -94,7 +109,7 @@ internal sealed class ClusterHandover
     {
         lock (_lock)
         {
-            if (_predecessor is not { } active)
+            if (!_isOnStandby || _predecessor is not { } active)
             {
                 return null;
             }

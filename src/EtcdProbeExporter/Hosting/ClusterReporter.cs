@@ -33,7 +33,6 @@ internal sealed class ClusterReporter : IDisposable
         ClusterContext context, MetricsCollector metrics, IncidentStore incidentStore, ExporterFindings exporterFindings,
         ClusterReporter? predecessor = null)
     {
-        Context = context;
         Liveness = new ClusterLiveness(context.Probe);
         _diagnoser = predecessor?._diagnoser ?? new ClusterDiagnoser();
         _exporterFindings = exporterFindings;
@@ -44,11 +43,12 @@ internal sealed class ClusterReporter : IDisposable
         _initialState = Monitor.Latest;
         _latest = predecessor?._latest ?? Report(_initialState); // A successor publishes nothing yet, because the reload can still fail.
         Monitor.ProbeEventReceived += OnProbeEvent;
+        Monitor.Evaluating += TakeOverIfDue;
         Monitor.Evaluated += OnEvaluated;
         Monitor.EvaluationFailed += OnEvaluationFailed;
     }
 
-    public ClusterContext Context { get; }
+    public ClusterContext Context => Monitor.Cluster;
 
     public ClusterHandover Handover { get; }
 
@@ -119,17 +119,20 @@ internal sealed class ClusterReporter : IDisposable
         _recorder?.OnProbeEvent(endpoint, probeEvent);
     }
 
-    private void OnEvaluated(ClusterState state)
+    private void TakeOverIfDue(ClusterSnapshot? probes)
     {
-        if (Handover.MayPublish(state))
+        if (Handover.TryEndStandby(probes))
         {
-            Handover.Publish(() => _latest = Report(state));
+            Monitor.TakeOver();
         }
     }
+
+    private void OnEvaluated(ClusterState state) => Handover.Publish(() => _latest = Report(state));
 
     private void OnEvaluationFailed()
     {
         Liveness.OnEvaluationFailed();
+        TakeOverIfDue(probes: null);
         Handover.Publish(() =>
         {
             _instruments.OnEvaluationFailed();

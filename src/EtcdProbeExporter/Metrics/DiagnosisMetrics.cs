@@ -19,6 +19,7 @@ internal static class DiagnosisMetrics
             "Present while requests fail or are slow, or data may differ, "
                 + "labeled with the diagnosis and the first step that alerts about the cluster carry. "
                 + "The value is from 1 to 5, and is higher for a critical problem and for a known cause. "
+                + "A step that keeps a member stopped adds 0.5. "
                 + "It is 6 for evidence that data differs or was lost. "
                 + "If several exporters probe the cluster, the alerts use the highest.",
             ["diagnosis", "first_step"],

@@ -55,7 +55,6 @@ internal static class UpgradeHealth
         foreach (var unhealthy in unhealthyByState)
         {
             var subject = FormatSubject([.. unhealthy]);
-            var pronoun = GetPronoun(unhealthy.Count());
             yield return UpgradeAdvice.Blocker(unhealthy.Key switch
             {
                 EndpointState.Foreign => $"{subject} in another cluster. Specify the endpoints of one cluster only",
@@ -63,7 +62,7 @@ internal static class UpgradeHealth
                     $"{subject} not accessible to this check ({unhealthy.Key.Label()}). Run the check with credentials that etcd accepts",
                 _ =>
                     $"{subject} unhealthy ({unhealthy.Key.Label()}), and an upgrade takes another member offline. "
-                    + $"Bring {pronoun} back first",
+                    + "Run check without --upgrade-to, and follow its first step",
             });
         }
 
@@ -89,7 +88,7 @@ internal static class UpgradeHealth
         {
             yield return UpgradeAdvice.Blocker(
                 $"{FormatSubject(added)} in the member list but never started, which reduces the failure tolerance. "
-                    + $"Start or remove {GetPronoun(added.Count)} first");
+                    + "Run check without --upgrade-to, and follow its first step");
         }
 
         if (mismatch.LearnerDisagrees is { Count: > 0 } mismatched)

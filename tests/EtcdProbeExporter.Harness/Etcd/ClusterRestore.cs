@@ -59,7 +59,9 @@ internal static class ClusterRestore
         RestoreDataAsync(etcd, snapshot, _ => revisionBump);
 
     /// <summary>The same with a revision bump for each member. Different bumps leave the members with different revisions.</summary>
-    public static async Task RestoreDataAsync(EtcdCluster etcd, string snapshot, Func<EtcdMember, long> getRevisionBump)
+    /// <param name="token">The cluster token, or null for the original one. Another token changes the cluster ID.</param>
+    public static async Task RestoreDataAsync(
+        EtcdCluster etcd, string snapshot, Func<EtcdMember, long> getRevisionBump, string? token = null)
     {
         await Task.WhenAll(etcd.Members.Where(m => m.IsRunning).Select(m => m.KillAsync()));
         foreach (var member in etcd.Members)
@@ -72,7 +74,7 @@ internal static class ClusterRestore
                 member.Release.RestoreTool,
                 [
                     "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", etcd.GetDataDirectory(member),
-                    "--initial-cluster", etcd.InitialCluster, "--initial-cluster-token", Path.GetFileName(etcd.DataDirectory),
+                    "--initial-cluster", etcd.InitialCluster, "--initial-cluster-token", token ?? Path.GetFileName(etcd.DataDirectory),
                     "--initial-advertise-peer-urls", etcd.GetNode(member).PeerUrl, .. bumpArguments,
                 ],
                 new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });

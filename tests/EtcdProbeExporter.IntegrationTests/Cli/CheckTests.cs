@@ -99,6 +99,6 @@ public sealed class CheckTests
         code.Should().Be(1);
         output.Should()
             .Contain("NOT WRITABLE").And.Contain(
-                "quorum lost: 1 of 3 voting members responds, and quorum requires 2. Bring back").And.Contain(" is down");
+                "quorum lost: 1 of 3 voting members responds, and quorum requires 2. It needs").And.Contain(" is down");
     }
 }

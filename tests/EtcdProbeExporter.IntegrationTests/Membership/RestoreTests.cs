@@ -117,6 +117,6 @@ public sealed class RestoreTests(ITestOutputHelper output)
         using var page = await exporter.GetAsync("/api/v1/status");
         (await page.Content.ReadAsStringAsync()).Should()
             .Contain(
-                "0 of 3 voting members respond, and quorum requires 2. Bring back 2 of m0 (down), m1 (down), m2 (down)");
+                "0 of 3 voting members respond, and quorum requires 2. It needs 2 of m0 (down), m1 (down), m2 (down)");
     }
 }

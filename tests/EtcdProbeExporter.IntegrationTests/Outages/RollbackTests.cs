@@ -61,6 +61,62 @@ public sealed class RollbackTests(ITestOutputHelper output)
             "the health check passes");
     }
 
+    [EtcdTheory]
+    [InlineData(1)]
+    [InlineData(3)]
+    [Trait("EachRelease", "yes")]
+    public async Task Cluster_that_returns_empty_with_a_new_ID_is_one_rollback(int members)
+    {
+        await using var etcd = await StartWithDataAsync(members);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+
+        await ClusterRestore.RestartEmptyAsync(etcd, hasNewToken: true);
+
+        await AssertOneRollbackAsync(etcd, exporter);
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
+    }
+
+    [EtcdFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Restore_of_a_small_old_snapshot_with_a_new_token_is_no_rollback()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", times: 20);
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", times: 300);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+
+        await ClusterRestore.RestoreDataAsync(etcd, snapshot, _ => 0, token: "another");
+        etcd.Members.ToList().ForEach(member => member.Start());
+
+        await exporter.WaitForLogAsync("cluster ID changed");
+        var restored = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Text.Samples("etcd_probe_member_revision").All(r => r.Value < 300),
+            "all members report the snapshot's revisions");
+        restored.ClusterMetric("rollbacks_total").Should().Be(0);
+    }
+
+    [EtcdFact]
+    public async Task Reload_that_points_the_name_at_a_new_cluster_is_no_rollback()
+    {
+        await using var etcd = await StartWithDataAsync(members: 1);
+        await using var other = await EtcdCluster.StartAsync(1);
+        await using var file = new ConfigurationFile(FormatConfiguration(etcd));
+        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
+
+        file.Write(FormatConfiguration(other));
+        await exporter.SignalAsync("HUP");
+
+        var id = await EtcdCluster.GetMemberIdAsync(other.Members[0]);
+        var reloaded = await exporter.EventuallyAsync(
+            s => s.Text.Samples("etcd_probe_member_info").Any(info => info.Labels["member_id"] == $"{ulong.Parse(id):x}"),
+            "the new cluster is probed");
+        reloaded.ClusterMetric("rollbacks_total").Should().Be(0);
+
+        static string FormatConfiguration(EtcdCluster cluster) =>
+            $"clusters: [{{endpoints: ['node=http://{cluster.Endpoints}'], probe: {{interval: 1s}}}}]";
+    }
+
     [EtcdFact]
     public async Task Rollback_does_not_hold_back_the_start_of_the_last_restored_member()
     {
@@ -77,10 +133,13 @@ public sealed class RollbackTests(ITestOutputHelper output)
             s => s.ClusterMetric("rollbacks_total") == 1 && etcd.Members.Take(2).All(m => s.State(m) == "healthy"),
             "the rollback is counted, and two members are healthy");
 
-        // A restored member has no name until it starts.
-        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "start  down", "the step starts the last member");
-        (await exporter.GetPageAsync("/")).Should().MatchRegex(@"went back from \d+ to \d+\. m2 is down").And.Contain("only if it was restored");
+        await Condition.EventuallyAsync(
+            () => exporter.GetPageAsync("/"),
+            page => page.Contains("Keep member m2 stopped, because it has not responded since a rollback", StringComparison.Ordinal),
+            Condition.Deadline,
+            "the step for the last member says when to start it");
         etcd.Members[2].Start();
+        await exporter.EventuallyAsync(s => s.State(etcd.Members[2]) == "healthy", "the last member is back");
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
         (await exporter.ScrapeAsync()).ClusterMetric("rollbacks_total").Should().Be(1);
     }

@@ -91,6 +91,11 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             MustNotFire = "^(?!EtcdDataRolledBack)",
             PagedInEarlierReleases = false,
         },
+        new("new-cluster-id", "A single member returns empty, with a new cluster ID", RolledBack)
+        {
+            MustNotFire = "^(?!EtcdDataRolledBack)",
+            PagedInEarlierReleases = false,
+        },
         new("three-return-empty", "Three members return without their data after 8s", RolledBack)
         {
             MustNotFire = "^(?!EtcdDataRolledBack)",
@@ -202,7 +207,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             // A known false page: the recording has minutes of writes instead of an hour, and 1m scrapes cannot show that the failures ended.
             Exceptions = { [Deployment.SlowScrapes] = new("EtcdWriteErrorBudgetBurn", 180, "report", DisruptsMember) },
         },
-        new("new-cluster-id", "A single member returns empty, with a new cluster ID") { MustNotFire = AnyAlert },
         new("restore-with-revision-bump", "Three members are restored with a revision bump") { MustNotFire = AnyAlert },
         new("one-member-frozen", "A follower is frozen"),
         new("defragmentation", "A defragmentation blocks a follower for 30s") { MustNotFire = StallWarning },

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 [Trait("EachRelease", "yes")]
 public sealed class RunbookSplitBrainTests
 {
-    private const string LeaveStopped = "Leave member m3 out of service";
+    private const string LeaveStopped = "Keep member m3 stopped";
 
     private static readonly NodeLayout[] ThreeNodes = [NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian];
 

@@ -16,7 +16,7 @@ public sealed class RunbookStepsTests
         {
             step.Text.Should().NotBeEmpty().And.NotContain("`", "a step is shown as plain text");
             Regex.Matches(step.Text, @"\{\w*\}").Select(m => m.Value).Should()
-                .BeSubsetOf(["{endpoint}", "{member}", "{node}", "{cluster}", "{permission}", "{command}"]);
+                .BeSubsetOf(["{endpoint}", "{member}", "{node}", "{cluster}", "{permission}", "{command}", "{reason}"]);
         });
         RunbookSteps.ForAlert(name).Steps.SelectMany(step => step.Cases).Should().OnlyHaveUniqueItems();
         RunbookSteps.ForAlert(name).Steps[^1].Cases.Should().Equal("otherwise");

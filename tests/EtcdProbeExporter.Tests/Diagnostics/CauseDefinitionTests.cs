@@ -55,7 +55,7 @@ public sealed class CauseDefinitionTests
     [Fact]
     public void Every_step_that_starts_a_member_is_marked() => Definitions
         .Where(cause => Regex.IsMatch(cause.StepTemplate, @"\b[Ss]tart (member|it|any|the)\b"))
-        .Should().NotBeEmpty().And.OnlyContain(cause => cause.StartsMember);
+        .Should().NotBeEmpty().And.OnlyContain(cause => cause.StartsMember || cause.StepTemplate.StartsWith("Keep member"));
 
     /// <summary>The text comes from the rule template and the action from the definition, and they must agree.</summary>
     [Fact]

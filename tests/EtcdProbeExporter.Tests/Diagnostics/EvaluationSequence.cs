@@ -61,7 +61,7 @@ internal sealed class EvaluationSequence : IDisposable
     public ClusterState EvaluateSnapshot(ClusterSnapshot probes) => Evaluator.Evaluate(probes, At(_now + 0.1));
 
     /// <summary>Reports a probe result, which subsequent evaluations check for consistency.</summary>
-    public void ReportResult(ProbeResult result) => Evaluator.OnProbeEvent(null, new ProbeEvent.Finished(result));
+    public void ReportResult(ProbeResult result) => Evaluator.History.OnProbeEvent(null, new ProbeEvent.Finished(result));
 
     public static ClusterSnapshot CreateSnapshot(ulong cluster, IReadOnlyList<EndpointSnapshot> endpoints) =>
         TestClusters.CreateState(endpoints).Probes with { ClusterId = cluster };

@@ -20,8 +20,8 @@ public sealed class ProbeConsistencyTests
     {
         Evaluate(at: 0).Should().BeEmpty();
 
-        _evaluator.OnProbeEvent(Endpoint, new ProbeEvent.Finished(CreateResult(ProbeOperation.Put, revision: 10, at: 1)));
-        _evaluator.OnProbeEvent(Endpoint, new ProbeEvent.Finished(CreateResult(ProbeOperation.Get, revision: 9, at: 2)));
+        _evaluator.History.OnProbeEvent(Endpoint, new ProbeEvent.Finished(CreateResult(ProbeOperation.Put, revision: 10, at: 1)));
+        _evaluator.History.OnProbeEvent(Endpoint, new ProbeEvent.Finished(CreateResult(ProbeOperation.Get, revision: 9, at: 2)));
 
         Evaluate(at: 3).Should().Equal(ViolationKind.StaleLinearizableRead);
     }

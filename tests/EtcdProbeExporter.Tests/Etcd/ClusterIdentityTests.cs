@@ -89,6 +89,31 @@ public sealed class ClusterIdentityTests
         _identity.Id.Should().Be(2);
     }
 
+    [Fact]
+    public void Endpoint_keeps_its_vote_while_another_configuration_still_probes_it()
+    {
+        Add("a", "b", "c");
+        RecordAll(1, "a", "b", "c");
+        _identity.Record("a", 2);
+        Add("a", "b", "c");
+
+        _identity.Remove("a", "b", "c");
+
+        (_identity.Id, _identity.HasLastReportedId("a"), _identity.HasLastReportedId("b")).Should().Be((1, false, true));
+    }
+
+    [Fact]
+    public void Survivor_that_reported_a_new_id_before_the_others_were_removed_decides_afterward()
+    {
+        Add("a", "b", "c");
+        RecordAll(1, "a", "b", "c");
+        _identity.Record("a", 2);
+
+        _identity.Remove("b", "c");
+
+        _identity.Id.Should().Be(2);
+    }
+
     private void Add(params string[] endpoints) => endpoints.ToList().ForEach(_identity.Add);
 
     private void RecordAll(ulong id, params string[] endpoints) => endpoints.ToList().ForEach(e => _identity.Record(e, id));

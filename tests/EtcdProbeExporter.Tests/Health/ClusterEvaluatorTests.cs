@@ -158,7 +158,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
     {
         foreach (var i in Enumerable.Range(1, 7))
         {
-            _sequence.Evaluator.ReportViolation(new ConsistencyViolation(ViolationKind.HashMismatch, $"{i}"));
+            _sequence.Evaluator.History.ReportViolation(new ConsistencyViolation(ViolationKind.HashMismatch, $"{i}"));
             _sequence.TakenAt = TestClusters.Now.AddSeconds(i);
             _sequence.Evaluate(1, (1, 1, 7, 270)).Changes.Violations.Should().ContainSingle("each violation is reported once");
         }

@@ -150,10 +150,10 @@ public sealed class ClusterInstrumentsTests : IDisposable
     [Fact]
     public async Task Leadership_changes_and_violations_accumulate_across_evaluations()
     {
-        var violation = new ConsistencyViolation(ViolationKind.LostWrite, "gone");
-        ReportChanges(new StateChanges(new LeadershipChanges(true, true, TimeSpan.FromSeconds(2), []), [violation, violation]));
-        ReportChanges(
-            new StateChanges(LeadershipChanges.None, [new ConsistencyViolation(ViolationKind.HashMismatch, "different data")]));
+        ReportChanges(new StateChanges(new LeadershipChanges(true, true, TimeSpan.FromSeconds(2), []), []));
+        var state = TestClusters.Healthy();
+        _instruments.Update(
+            state with { ViolationCounts = state.ViolationCounts.Add(ViolationKind.LostWrite, 2).Add(ViolationKind.HashMismatch, 1) });
 
         var series = await GetSeriesAsync();
 

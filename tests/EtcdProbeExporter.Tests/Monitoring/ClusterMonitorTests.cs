@@ -60,22 +60,46 @@ public sealed class ClusterMonitorTests : IDisposable
     public async Task Previous_cluster_ID_survives_a_second_reload_before_the_first_round()
     {
         await using var member = await FakeEtcdMember.StartAsync(1);
-        var configuration = ClusterConfiguration.Default with { Endpoints = [member.Address] };
-        using var first = CreateMonitor();
-        using var second = CreateMonitor();
-        using var third = CreateMonitor();
+        using var first = CreateMonitor(null, member.Address);
         var originalId = member.ClusterId;
         await new ClusterCheck(first).RunAsync(_ => { }, _stop.Token);
+        using var second = CreateMonitor(first, member.Address);
+        using var third = CreateMonitor(second, member.Address);
+
+        // The first monitor still probes and evaluates while the others are on standby.
         member.ClusterId++;
         await first.Prober.RefreshStatusAsync(TimeSpan.FromMinutes(1), _stop.Token);
         first.Evaluate();
-
-        second.ContinueFrom(first);
-        third.ContinueFrom(second);
+        third.TakeOver();
 
         third.Evaluate().PreviousClusterId.Should().Be(originalId);
+    }
 
-        ClusterMonitor CreateMonitor() => new(TestDependencies.CreateClusterContext(configuration), FeatureProbes.All);
+    [Theory]
+    [InlineData("stray,main", true)]
+    [InlineData("main", true)]
+    [InlineData("renamed,new", true)]
+    [InlineData("stray", false)]
+    [InlineData("new", false)]
+    public async Task History_is_kept_only_if_the_addresses_are_unchanged_or_one_last_reported_the_ID(string endpoints, bool isKept)
+    {
+        await using var main = await FakeEtcdMember.StartAsync(1);
+        await using var stray = await FakeEtcdMember.StartAsync(2);
+        using var first = CreateMonitor(null, stray.Address, main.Address);
+        await first.Prober.RefreshStatusAsync(TimeSpan.FromMinutes(1), _stop.Token);
+        stray.ClusterId++;
+        await first.Prober.RefreshStatusAsync(TimeSpan.FromMinutes(1), _stop.Token);
+        var addresses = endpoints.Split(',').Select(name => name switch
+        {
+            "main" => main.Address,
+            "renamed" => main.Address with { Name = name },
+            "stray" => stray.Address,
+            _ => UnreachableEndpoint,
+        });
+
+        using var second = CreateMonitor(first, [.. addresses]);
+
+        second.Cluster.Identity.Id.Should().Be(isKept ? main.ClusterId : null);
     }
 
     [Fact]
@@ -95,5 +119,11 @@ public sealed class ClusterMonitorTests : IDisposable
         _stop.Cancel();
         _monitor.Dispose();
         _stop.Dispose();
+    }
+
+    private static ClusterMonitor CreateMonitor(ClusterMonitor? previous, params EndpointAddress[] endpoints)
+    {
+        var context = TestDependencies.CreateClusterContext(ClusterConfiguration.Default with { Endpoints = endpoints });
+        return new ClusterMonitor(context, FeatureProbes.All, previous: previous);
     }
 }

@@ -78,7 +78,8 @@ public sealed class ConnectionValidationTests
             Resolver = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
         };
         var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
-        var member = new MemberTracker("a", context.Identity, new EndpointKindDetector("a:2379", static (_, _) => { }));
+        var address = new EndpointAddress("http", "a", EndpointAddress.DefaultPort);
+        var member = new MemberTracker(address, context.Identity, new EndpointKindDetector("a:2379", static (_, _) => { }));
         var memberList = new MemberListProbe(connection, member, cluster.Probe.Timeout, context.Time);
         var unsupported = new UnsupportedOperations("a", context, member.KindDetector);
         var writes = new WritePolicy(context, () => [member]);

@@ -275,7 +275,7 @@ internal sealed record ClusterView
     /// </summary>
     private static int? GetFailureTolerance(IReadOnlyList<Voter>? voters, bool hasEffectiveLeader, bool servesQuorumRequests)
     {
-        if (voters is null || voters.Any(v => !v.IsKnown || v.LacksResults))
+        if (voters is null || voters.Any(v => !v.HasKnownHealth))
         {
             return null;
         }

@@ -11,6 +11,9 @@ internal sealed record Voter(ClusterMember Member, EndpointHealth? Endpoint, boo
 {
     public bool IsKnown => Endpoint is not null || Member.NeverStarted;
 
+    /// <summary>Whether the member's health is known. One without a client URL has never served in this cluster, and so is down.</summary>
+    public bool HasKnownHealth => (Endpoint is not null || Member.ClientUrls.Count == 0) && !LacksResults;
+
     /// <summary>Whether the endpoint's results are pending or expired, so that nothing shows whether the member is up or down.</summary>
     public bool LacksResults =>
         Endpoint is { State: EndpointState.Unknown, Metadata: null, Probes: { HasOverdueProbe: true } or { IsFirstRoundComplete: false } };

@@ -142,6 +142,9 @@ internal sealed class ConsistencyChecker
             : new ConsistencyResult([.. violations, .. FindDivergences(view), .. TakeConfirmedViolations(view)], null);
     }
 
+    /// <inheritdoc cref="RegressionDetector.ForgetUnprobed"/>
+    public void ForgetUnprobed(IReadOnlyList<EndpointHealth> endpoints) => _regressionDetector.ForgetUnprobed(endpoints);
+
     private string GetName(ulong memberId) => MemberNames.Format(memberId, _memberList);
 
     private ConsistencyViolation? FindViolation(ResponseMetadata response, string key, long? modRevision, Instant sentAt)
@@ -331,8 +334,8 @@ internal sealed record ConsistencyViolation(ViolationKind Kind, string Descripti
 }
 
 /// <summary>
-/// A restart of the whole cluster with the same ID and another raft log. A restore from a snapshot and a start with empty data directories
-/// look the same. The terms and revisions are the highest ones seen before and after the restart.
+/// A restart of the whole cluster with another raft log, from a snapshot or with empty data directories. A restore that changes the
+/// cluster ID does not count. The terms and revisions are the highest ones seen before and after the restart.
 /// </summary>
 internal sealed record SnapshotRestore(ulong TermBefore, ulong TermAfter, long RevisionBefore, long RevisionAfter)
 {

@@ -100,6 +100,19 @@ internal sealed class RegressionDetector
         }
     }
 
+    /// <summary>Forgets the members that a reload has left without an endpoint, because they can never confirm a restore.</summary>
+    public void ForgetUnprobed(IReadOnlyList<EndpointHealth> endpoints)
+    {
+        foreach (var (id, baseline) in _baselines.ToList())
+        {
+            if (!endpoints.Any(endpoint => endpoint.Label == baseline.Endpoint || endpoint.LastMemberId == id))
+            {
+                _baselines.Remove(id);
+                _regressed.Remove(id);
+            }
+        }
+    }
+
     internal static bool IsDifferentRaftLog(MemberStatus previous, MemberStatus current)
     {
         var indexDelta = (long)current.RaftAppliedIndex - (long)previous.RaftAppliedIndex;

@@ -10,6 +10,8 @@ internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
     private readonly Dictionary<ulong, ClaimSpan> _spans = [];
     private readonly Dictionary<(ulong A, ulong B), LeaderConflict> _conflicts = [];
 
+    public TimeSpan Retention { get; set; } = claimRetention;
+
     public IReadOnlyCollection<ClaimSpan> Spans => _spans.Values;
 
     /// <summary>The pairs of claims that overlap.</summary>
@@ -35,7 +37,7 @@ internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
         foreach (var (id, span) in _spans.ToList())
         {
             var response = view.Members.FirstOrDefault(m => m.Status.MemberId == id);
-            if (response is { Status.ClaimsLeadership: false } || now - span.LatestSample.ReceivedAt > claimRetention)
+            if (response is { Status.ClaimsLeadership: false } || now - span.LatestSample.ReceivedAt > Retention)
             {
                 _spans.Remove(id);
             }

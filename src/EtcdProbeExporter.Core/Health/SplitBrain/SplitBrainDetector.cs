@@ -55,8 +55,8 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
     /// <summary>How many times two claimants must alternate in committing to confirm a split brain.</summary>
     public const int MinCommitAlternations = 2 * MinCommitAdvances;
 
-    private readonly RaftTiming _timing = raftTiming ?? RaftTiming.Default;
     private readonly LeaderClaimTracker _claims = new(claimRetention);
+    private RaftTiming _timing = raftTiming ?? RaftTiming.Default;
     private Instant? _secondClusterSince;
     private Contradiction? _contradiction;
     private (Instant At, string Description)? _violation;
@@ -68,6 +68,13 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
 
     /// <summary>Whether the latest evaluation found a conflict that calls for sampling the members again immediately.</summary>
     public bool NeedsStatusRefresh { get; private set; }
+
+    /// <summary>Replaces the constructor's arguments after a reload.</summary>
+    public void SetTiming(TimeSpan claimRetention, RaftTiming raftTiming)
+    {
+        _claims.Retention = claimRetention;
+        _timing = raftTiming;
+    }
 
     /// <summary>Records that a linearizable read missed a write that was acknowledged before the read began.</summary>
     public void OnLinearizabilityViolation(Instant now, string description) => _violation = (now, description);

@@ -94,7 +94,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
 
     private async Task<Attempt> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var putResult = await _key.PutAsync(client, endpoint.Address.Label, _cluster.Probe.Timeout, cancellationToken);
+        var putResult = await _key.PutAsync(client, endpoint.Member.Authority, _cluster.Probe.Timeout, cancellationToken);
         var lastResult = putResult.Succeeded ? await _key.GetLocalAsync(client, _cluster.Probe.Timeout, cancellationToken) : putResult;
         if (lastResult.Succeeded)
         {

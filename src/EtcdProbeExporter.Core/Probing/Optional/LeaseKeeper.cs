@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// The first lease, and then one lease per hour, is abandoned and replaced to verify that it expires. Calls must not overlap.
 /// </remarks>
 /// <param name="verifier">Ensures that a lease is granted only by the expected cluster.</param>
-/// <param name="endpoint">The label of the endpoint.</param>
+/// <param name="endpoint">The authority of the endpoint.</param>
 internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, ProbeConfiguration options, TimeProvider time)
 {
     public static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromHours(1);

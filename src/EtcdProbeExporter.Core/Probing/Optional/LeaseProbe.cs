@@ -23,7 +23,7 @@ internal sealed class LeaseProbe(EndpointContext endpoint)
 
     private readonly LeaseKeeper _keeper = new(
         new ClusterIdVerifier(endpoint.Cluster, endpoint.Cluster.Keys.ForEndpoint(endpoint.Address.Label)),
-        endpoint.Address.Label,
+        endpoint.Address.Authority,
         endpoint.Cluster.Probe,
         endpoint.Cluster.Time);
 

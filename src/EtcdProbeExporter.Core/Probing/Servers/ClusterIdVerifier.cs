@@ -14,7 +14,7 @@ internal sealed class ClusterIdVerifier(ClusterContext cluster, ByteString key)
     /// <summary>
     /// Returns the number of a connection that is verified to reach the expected cluster, or the failure that prevents a write.
     /// </summary>
-    /// <param name="endpoint">The label of the endpoint that the client is connected to.</param>
+    /// <param name="endpoint">The authority of the endpoint that the client is connected to.</param>
     public async ValueTask<(ProbeResult? Failure, int Connection, bool IsEtcd)> VerifyAsync(
         EtcdClient client, string endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.MemberMetrics;
 
@@ -8,7 +9,7 @@ namespace EtcdProbeExporter.Probing.Servers;
 /// Tracks the latest status, ID and member list reported by the server behind one endpoint. Probes write the state, and evaluations read it
 /// on other threads.
 /// </summary>
-internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, EndpointKindDetector kindDetector)
+internal sealed class MemberTracker(EndpointAddress address, ClusterIdentity identity, EndpointKindDetector kindDetector)
 {
     private volatile StatusSample? _sample;
     private volatile MemberListResult _memberList = MemberListResult.None;
@@ -16,7 +17,9 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     private ulong _lastId; // 0 means no member (raft's None).
 
     /// <summary>The endpoint's label.</summary>
-    public string Endpoint => endpoint;
+    public string Endpoint { get; } = address.Label;
+
+    public string Authority { get; } = address.Authority;
 
     public EndpointKindDetector KindDetector => kindDetector;
 
@@ -24,7 +27,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     /// The latest status with its timestamps, or null if the latest Status request failed or the member has since become unresponsive.
     /// It is also null if another probe has found that the cluster was replaced, or the member would seem to remain in the old cluster.
     /// </summary>
-    public StatusSample? Sample => _sample is { } sample && !identity.IsSuperseded(endpoint, sample.Status.ClusterId) ? sample : null;
+    public StatusSample? Sample => _sample is { } sample && !identity.IsSuperseded(Authority, sample.Status.ClusterId) ? sample : null;
 
     /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
     public ulong? LastId
@@ -42,7 +45,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     public bool IsFirstStatusComplete => _isFirstStatusComplete;
 
     /// <summary>Returns the history of the member's own metrics, without samples that came from another member.</summary>
-    public MemberMetricsHistory GetMetrics(MemberMetricsStore store) => store.Get(endpoint).Verify(LastId);
+    public MemberMetricsHistory GetMetrics(MemberMetricsStore store) => store.Get(Endpoint).Verify(LastId);
 
     public void RecordStatus(StatusSample? sample)
     {
@@ -55,7 +58,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     {
         if (clusterId is { } cluster)
         {
-            identity.Record(endpoint, cluster);
+            identity.Record(Authority, cluster);
         }
 
         if (memberId is { } id)

@@ -235,7 +235,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: start
         first_steps:
-          otherwise: "Bring the unavailable members back, starting with the easiest. Do not delete any data directory. The cluster recovers as soon as a majority is running."
+          otherwise: "Bring each unavailable member back {start_condition}. Do not delete any data directory. The cluster recovers as soon as a majority is running."
       # Pages if no majority of the members agrees on a leader. The gauge disappears if the members respond but deny Status, so the last two lines
       # drop it once a later scrape shows a successful linearizable read, which needs a leader.
       - alert: EtcdNoLeader
@@ -258,7 +258,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: start
         first_steps:
-          otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
+          otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first, {start_condition}."
       # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
       # It also pages if its client certificate, CA or DNS server keeps it from opening new connections. It does not page if another exporter is
       # known to monitor the same cluster. It has a group of its own, so that an acknowledged page about the exporter hides none about etcd.
@@ -444,8 +444,8 @@ groups:
         first_steps:
           data_differ: "Replace member {member} if its data still differs from the majority and the others are running. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
-      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
-      # An exporter that restarts with etcd cannot count that, so resets() finds it in the stored revisions. A reboot can rename its pod.
+      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision: with the same ID, or empty with a new one.
+      # An exporter that restarts with etcd cannot count that, so resets() finds the first case in the stored revisions. A reboot can rename its pod.
       # During a split brain, the revision alternates between the two sides.
       # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
       - alert: EtcdDataRolledBack
@@ -556,7 +556,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: start
         first_steps:
-          otherwise: "Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
+          otherwise: "Repair the unavailable member, and start it {start_condition}. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
       # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
       # out, and so did either a put through every endpoint or a second one of the cluster probe. The puts are spread over the probe interval,
       # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
@@ -687,7 +687,7 @@ groups:
         first_steps:
           not_probed, learner_not_probed: "Add the missing member's own address to the exporter's endpoints for cluster {cluster}. If discovery is on, the status page says why it cannot add the member."
           not_in_member_list: "Correct the exporter's configuration only if the member was removed on purpose: delete its endpoint. Otherwise, add the member again (runbook MemberWillNotStart)."
-          never_started: "Start the newly added member {member}, as the runbook MemberWillNotStart describes. Unless it is a learner, it already counts toward the quorum size."
+          never_started: "Start member {member} only with an empty data directory, or one that was restored together with the members that run. Keep any old data, as the runbook MemberWillNotStart describes. Unless it is a learner, it already counts toward the quorum size."
           learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
           duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
           original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
@@ -809,13 +809,13 @@ groups:
           frozen: "Restart member {member} on node {node} if it still does not respond and the others are healthy. If the process does not exit, its disk is likely hung and the node needs a reboot."
           silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
           catching_up: "Leave member {member} running, because a restart begins the transfer again. If it does not finish, check the disk of node {node} and its network path to the leader."
-          not_joined: "Check that the other members are running, and start any that is not. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart. Do not restart it."
+          not_joined: "Check that the other members are running, and start any that is not, {start_condition}. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart. Do not restart it."
           not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
           restarting: "Cause not determined. Check the kernel log of node {node} and the container's last state for an OOM kill. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart."
-          down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
-          down_without_dns_record: "Start member {member} on node {node}: {endpoint} has no DNS record, as for a stopped pod. If the member is running, repair the record instead."
-          down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
-          down_after_split: "Leave member {member} out of service and keep its data, because it last responded as part of a separate cluster. Follow the runbook EtcdSplitBrain."
+          down: "Start member {member} on node {node} {start_condition}. Nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
+          down_without_dns_record: "Start member {member} on node {node} {start_condition}. {endpoint} has no DNS record, as for a stopped pod. If the member is running, repair the record instead."
+          down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member} {start_condition}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
+          down_after_split: "Keep member {member} stopped, because {reason}. Start it only if it has never run, was emptied and added again, or was restored together with the members that run. Otherwise, copy its data directory and follow the runbook MemberWillNotStart."
           cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
           removed: "Correct the exporter's configuration only if the removal was intended: remove {endpoint}. If it was an accident, as by a pod's stop hook, add the member again (runbook MemberWillNotStart)."
           closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."
@@ -844,7 +844,7 @@ groups:
           not_judged: "Wait for the first probes of {endpoint}. If they do not complete within one interval plus the timeout, read the exporter's log output."
           unknown: "Cause not determined. Check the latest probe results of {endpoint}, and read the log output of member {member}."
           unreachable: "Cause not determined. Check whether node {node} is up and etcd is running there. If so, check the firewalls and routes to {endpoint}."
-          down_with_full_disk: "Free disk space on node {node}, then start member {member}. Do not delete files in its data directory."
+          down_with_full_disk: "Free disk space on node {node}, then start member {member} {start_condition}. Do not delete files in its data directory."
           otherwise: "Read the log output of member {member} on node {node} to find out why it is flapping. Do not restart the other members."
       - alert: EtcdLeaseFailing
         role: ticket

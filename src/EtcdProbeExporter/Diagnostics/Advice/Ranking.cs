@@ -26,19 +26,21 @@ internal static class Ranking
         // A consequence is fixed at its cause, and a fault that resolves itself must not hold up another step.
         var critical = problems.FindAll(finding =>
             finding is { IsCriticalFault: true, IsAlwaysConsequence: false } && steps[finding].Action != RemediationAction.Wait);
+        var stopped = problems.FindAll(finding => steps[finding].KeepsMemberStopped);
         return problems
 
             // Rule 1: evidence that the members' data differs.
             .OrderByDescending(finding => finding.IsAboutData)
 
             // Rule 2: a problem that keeps failed members from coming back.
-            .ThenByDescending(finding => GetUrgency(finding, steps[finding], findings, state) <= Urgency.BlocksRecovery)
+            .ThenByDescending(finding => GetUrgency(finding, steps[finding], findings, stopped, state) <= Urgency.BlocksRecovery)
 
             // Rule 3: critical faults, and the faults that may explain them.
-            .ThenByDescending(finding => critical.Exists(fault => fault == finding || MayExplain(finding, fault, state)))
+            .ThenByDescending(finding => !stopped.Contains(finding)
+                && critical.Exists(fault => fault == finding || MayExplain(finding, fault, state)))
 
-            // Rules 4 to 7, which also order the findings of rule 3.
-            .ThenBy(finding => GetUrgency(finding, steps[finding], findings, state))
+            // Rules 4 to 8, which also order the findings of rule 3.
+            .ThenBy(finding => GetUrgency(finding, steps[finding], findings, stopped, state))
 
             // The other keys break ties. Slowness that delays every write precedes slowness on one member.
             .ThenByDescending(finding => finding.Impact == Impact.AllWrites)
@@ -70,7 +72,7 @@ internal static class Ranking
     public static bool MakesQuorumWait(Finding fault, Finding degradation, ClusterState state)
     {
         var missingVoter = state.View.Voters?.FirstOrDefault(voter => IsMissing(voter.Endpoint) && voter.Endpoint!.Label == fault.Endpoint);
-        if (missingVoter is null || fault.IsExporterSide || SplitMemberCauses.IsOutOfService(fault.Cause))
+        if (missingVoter is null || fault.IsExporterSide)
         {
             return false;
         }
@@ -114,7 +116,9 @@ internal static class Ranking
         return finding.Endpoint == critical.Endpoint || (isOnLeader && critical.Symptom == SymptomKind.Failure);
     }
 
-    private static Urgency GetUrgency(Finding finding, FirstStep step, IReadOnlyList<Finding> findings, ClusterState state)
+    /// <param name="stopped">The findings whose step keeps a member stopped.</param>
+    private static Urgency GetUrgency(
+        Finding finding, FirstStep step, IReadOnlyList<Finding> findings, List<Finding> stopped, ClusterState state)
     {
         // Rule 1: of all the evidence about data, the members that still hold the original data come first, and then those that
         // have split off.
@@ -128,16 +132,28 @@ internal static class Ranking
             return Urgency.SplitMember;
         }
 
-        // Rule 2: a problem that keeps failed members from coming back.
-        if (BlocksRecovery(finding, findings, state))
+        // Rule 2: a problem that keeps failed members from coming back. A member that never started is likely the stopped one.
+        var mayBeStoppedMember = stopped.Count > 0 && MembershipCauses.IsNeverStarted(finding.Cause);
+        if (!mayBeStoppedMember && BlocksRecovery(finding, findings, state))
         {
             return Urgency.BlocksRecovery;
         }
 
-        // Rules 4 to 6: other faults, then a rollback, and then slowness that affects clients.
+        // Rules 4 to 7: other faults, then a rollback, slowness that affects clients, and a member that is to stay stopped.
         if (finding.IsRollback)
         {
             return Urgency.Rollback;
+        }
+
+        if (step.KeepsMemberStopped)
+        {
+            return Urgency.StoppedMember;
+        }
+
+        // The absence of a stopped member explains an outage only if too few members respond for a quorum.
+        if (finding.IsAlwaysConsequence && stopped.Count > 0 && state.View.RespondingVoterCount < state.View.QuorumSize)
+        {
+            return Urgency.Consequence;
         }
 
         if (finding.IsFault)
@@ -145,7 +161,7 @@ internal static class Ranking
             return GetFaultUrgency(finding, step, state);
         }
 
-        // Rule 7: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
+        // Rule 8: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
         // first, because all of its clients depend on them.
         return finding.Cause == CertificateFindings.ClientCertificateExpiring && findings.Any(other => ExpiresWith(finding, other))
             ? Urgency.ExporterCertificateAfterEtcd
@@ -159,7 +175,6 @@ internal static class Ranking
         { IsClusterImpact: true, Level: Severity.Critical } => Urgency.UnexplainedOutage,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { IsSlowness: true } => Urgency.Degradation,
-        _ when SplitMemberCauses.IsOutOfService(fault.Cause) => Urgency.StoppedSplitMember,
         { Cause.IsExporterSide: true } when MayAffectPeers(fault, state) => Urgency.RepairExporter,
         { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } }
             when EndpointConditions.IsAnyMemberLeaderless(state) =>

@@ -27,6 +27,7 @@ internal static class StepAdvisor
             }
         }
 
+        NameStoppedMembers(steps);
         return steps;
     }
 
@@ -52,6 +53,7 @@ internal static class StepAdvisor
 
         var step = new FirstStep(cause, Text: "")
         {
+            Runbook = cause.StepRunbook,
             Endpoint = endpoint?.Label,
             Member = endpoint is null ? "" : DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View),
             Node = endpoint is null ? "" : DisplayFormat.GetNodeName(endpoint.Probes, state.View),
@@ -65,19 +67,26 @@ internal static class StepAdvisor
 
         // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
         proposed ??= UndeterminedStep.Find(finding, cause, state, largestChange) ?? cause.StepTemplate;
-        return step.WithText(proposed, state).ExceptSplitMembers(state.View) with { Runbook = cause.StepRunbook };
+        return step.WithText(proposed, state);
     }
 
-    /// <summary>A step that starts whichever member is down must name those that stay down.</summary>
-    private static FirstStep ExceptSplitMembers(this FirstStep step, ClusterView view)
+    /// <summary>A notification carries only one step. One that starts whichever member is down names those that stay down.</summary>
+    private static void NameStoppedMembers(Dictionary<Finding, FirstStep> steps)
     {
-        if (view.SplitMembers.IsEmpty || step.Cause is not { StartsMember: true, Action: RemediationAction.Investigate })
+        var stopped = steps.Values.Where(step => step.KeepsMemberStopped)
+            .Select(step => step.Member.Length > 0 ? step.Member : step.Endpoint!).Distinct().Order(StringComparer.Ordinal).ToList();
+        if (stopped.Count == 0)
         {
-            return step;
+            return;
         }
 
-        var addresses = DisplayFormat.JoinNames([.. view.SplitMembers.Keys.Order(StringComparer.Ordinal)]);
-        return step with { Text = $"{step.Text} Leave {addresses} out of service." };
+        foreach (var (finding, step) in steps.Where(entry => StartsAnyMember(entry.Value)).ToList())
+        {
+            steps[finding] = step with { Text = $"{step.Text} Keep {DisplayFormat.JoinNames(stopped)} stopped." };
+        }
+
+        static bool StartsAnyMember(FirstStep step) =>
+            step is { Cause: { StartsMember: true, Action: RemediationAction.Investigate }, KeepsMemberStopped: false };
     }
 
     /// <summary>Returns the step with the template as its text, and the placeholders filled in.</summary>
@@ -94,8 +103,9 @@ internal static class StepAdvisor
             "permission" => PermissionGrant.Describe(state.Access),
             "command" => command!,
             "member" when MembershipCauses.IsNeverStarted(step.Cause) => FormatMembersThatNeverStarted(state.View),
-            _ when step.Endpoint is null => $"that {name}",
             "member" when step.Member.Length > 0 => step.Member,
+            "reason" => step.Doubt!,
+            _ when step.Endpoint is null => $"that {name}",
             "node" => pod ?? step.Node,
             _ => step.Endpoint,
         };

@@ -5,9 +5,10 @@ using EtcdProbeExporter.Health;
 namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>
-/// Decides which steps may be shown, for every output. <see cref="DisruptionGate"/> and <see cref="OldDataGuard"/> decide on a step that
-/// starts, stops or replaces a member, from the evidence about that member. The table in <see cref="StepSafety"/> decides on the other
-/// steps, and on the own step of each alert. A step that it forbids is replaced by the step for the situation.
+/// Decides which steps may be shown, for every output. <see cref="DisruptionGate"/>, <see cref="SilentMemberGuard"/> and
+/// <see cref="OldDataGuard"/> decide on a step that starts, stops or replaces a member, from the evidence about that member. The table in
+/// <see cref="StepSafety"/> decides on the other steps, and on the own step of each alert. A step that it forbids is replaced by the step
+/// for the situation.
 /// </summary>
 /// <param name="situations">The situations of the cluster, most serious first, each with the step that addresses it.</param>
 internal sealed class StepPolicy(IReadOnlyList<(Situation Situation, FirstStep Step)> situations)
@@ -46,26 +47,28 @@ internal sealed class StepPolicy(IReadOnlyList<(Situation Situation, FirstStep S
         return new StepPolicy(found);
     }
 
-    /// <summary>Returns the step and the template that the gate or the guard requires instead, or null if both allow the step.</summary>
+    /// <summary>Returns the step and the template that the gate or a guard requires instead, or null if all allow the step.</summary>
     public static (FirstStep Step, string Template)? FindSaferStep(FirstStep step, Finding finding, ClusterState state, GateDecision? gate)
     {
         var cause = step.Cause;
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
+        var readOnlyStep = step with { Action = RemediationAction.Investigate, Target = RemediationTarget.None, Runbook = null };
+
+        // To start no member at all is the more cautious step.
+        var isStartDenied = cause.StartsMember && denial is not null;
+        if (!isStartDenied && SilentMemberGuard.FindSafeStep(step, state) is { } cautious)
+        {
+            return cautious;
+        }
+
         if (denial is { } reason)
         {
-            var readOnlyStep = step with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };
             return (readOnlyStep, DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_]));
         }
 
-        var endpoint = state.FindEndpoint(finding.Endpoint);
-        if (OldDataGuard.FindSafeStep(cause, endpoint, state, gate?.Memory.LargerMembership) is var (action, template))
-        {
-            var target = action == cause.Action ? cause.Target : RemediationTarget.None;
-            var runbook = AlertCatalog.DataRolledBack.Name;
-            return (step with { Action = action, Target = target, ProtectsOldData = true, Runbook = runbook }, template);
-        }
-
-        return null;
+        return OldDataGuard.FindSafeStep(cause, state.FindEndpoint(finding.Endpoint), state, gate?.Memory.LargerMembership) is { } template
+            ? (readOnlyStep with { ProtectsOldData = true, Runbook = AlertCatalog.DataRolledBack.Name }, template)
+            : null;
     }
 
     /// <summary>Returns the step to show instead of the alert's own, or null if its own is safe.</summary>

@@ -21,9 +21,6 @@ internal enum Urgency
     /// <summary>A fault whose step is to investigate or to wait.</summary>
     Investigate,
 
-    /// <summary>A member that had split off is out of service. It cannot be replaced until the other members work.</summary>
-    StoppedSplitMember,
-
     /// <summary>The cluster has no leader, and no other finding explains why.</summary>
     NoLeader,
 
@@ -35,6 +32,9 @@ internal enum Urgency
 
     /// <summary>Slowness that affects clients.</summary>
     Degradation,
+
+    /// <summary>A member that is to stay stopped. It cannot be replaced until the other members work.</summary>
+    StoppedMember,
 
     /// <summary>A fault that always results from another one.</summary>
     Consequence,

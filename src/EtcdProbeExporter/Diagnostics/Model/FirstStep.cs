@@ -28,4 +28,9 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     /// <summary>Whether this step replaces one that could destroy the data from before a rollback or restore.</summary>
     public bool ProtectsOldData { get; init; }
+
+    /// <summary>The reason for which the step says to keep its member stopped, or null if it does not.</summary>
+    public string? Doubt { get; init; }
+
+    public bool KeepsMemberStopped => Doubt is not null;
 }

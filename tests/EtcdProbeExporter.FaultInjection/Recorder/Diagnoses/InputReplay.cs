@@ -139,7 +139,7 @@ internal sealed class InputReplay : TimeProvider
             var result = WithUtc(operation.Last is { } latest && latest.SentAt == recorded.SentAt ? latest : recorded);
             result = endpoint is not null && result.Operation == ProbeOperation.Put ? WithBaseline(result, endpoint) : result;
             history.Add(result);
-            _evaluator.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
+            _evaluator.History.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
             _history.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
         }
 

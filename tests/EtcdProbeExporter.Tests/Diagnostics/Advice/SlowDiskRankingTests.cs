@@ -54,7 +54,7 @@ public sealed class SlowDiskRankingTests
         RollBack();
 
         _cluster.Run(30, SlowDisk, new(2), Down)[^1].GetSingleStep(finding => finding.Cause == ProcessCauses.Down).Text
-            .Should().Contain("only if it was restored");
+            .Should().Contain("has not responded since a rollback");
     }
 
     [Fact]

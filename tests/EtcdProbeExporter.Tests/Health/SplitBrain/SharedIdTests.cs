@@ -94,7 +94,7 @@ public sealed class SharedIdTests
             Detail = "",
             Response = new ResponseMetadata(TestMembers.ClusterId, 1, revision, 2) { Evidence = new KeyEvidence("k", revision) },
         };
-        _evaluator.OnProbeEvent(null, new ProbeEvent.Finished(result));
+        _evaluator.History.OnProbeEvent(null, new ProbeEvent.Finished(result));
     }
 
     /// <summary>Evaluates concurrent samples of member 1, with one raft index for each endpoint.</summary>

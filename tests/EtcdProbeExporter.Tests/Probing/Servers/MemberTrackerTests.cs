@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing.Servers;
 using EtcdProbeExporter.Tests.Health.Consensus;
@@ -71,8 +72,9 @@ public sealed class MemberTrackerTests
 
     private MemberTracker AddMemberOfOldCluster(string endpoint)
     {
-        _identity.Add(endpoint);
-        var member = new MemberTracker(endpoint, _identity, new EndpointKindDetector(endpoint, static (_, _) => { }));
+        var address = new EndpointAddress("http", endpoint, EndpointAddress.DefaultPort);
+        _identity.Add(address.Authority);
+        var member = new MemberTracker(address, _identity, new EndpointKindDetector(endpoint, static (_, _) => { }));
         member.RecordStatus(new StatusSample(endpoint, TestMembers.Status(1, 1, cluster: OldCluster), At(1), At(2)));
         return member;
     }

@@ -52,6 +52,7 @@ internal static class ClusterCauses
         PastTense = "could not tolerate another member failure",
         Specificity = Specificity.Consequence,
         Symptom = SymptomKind.Failure,
+        StartsMember = true,
     };
 
     public static readonly Cause ApplyStalled = new("nothing_applied", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)

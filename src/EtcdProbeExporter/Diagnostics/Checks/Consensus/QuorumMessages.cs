@@ -6,11 +6,11 @@ using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Checks.Consensus;
 
-/// <summary>Describes the quorum: how many members participate, how many are required, and which ones to bring back.</summary>
+/// <summary>Describes the quorum: how many members participate, how many are required, and which ones are missing.</summary>
 internal static class QuorumMessages
 {
     /// <summary>
-    /// Describes a lost quorum: <c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.
+    /// Describes a lost quorum: <c>1 of 3 voting members responds, and quorum requires 2. It needs m1 (down) or m2 (unresponsive)</c>.
     /// </summary>
     public static string DescribeQuorumLoss(ClusterState state, Func<CauseContext, Cause?> findCause)
     {
@@ -21,7 +21,7 @@ internal static class QuorumMessages
         var anyMissing = string.Join(" or ", DescribeMissingVoters(state, findCause));
         if (voters.Count == 1)
         {
-            return $"the only voting member is unavailable. {(responding == 1 ? "Check" : "Bring back")} {anyMissing}";
+            return $"the only voting member, {anyMissing}, is unavailable";
         }
 
         if (responding >= quorum)
@@ -43,7 +43,7 @@ internal static class QuorumMessages
 
         var choice = needed == 1 ? string.Join(" or ", absent) : $"{needed} of {string.Join(", ", absent)}";
         var running = waiting.Count > 0 ? $". Already started: {string.Join(", ", waiting)}" : "";
-        return $"{count}{running}. Bring back {choice}";
+        return $"{count}. It needs {choice}{running}";
     }
 
     /// <summary>Describes how many failures a cluster of this size tolerates while all of its members are healthy.</summary>
@@ -155,6 +155,5 @@ internal static class QuorumMessages
         .Select(v => $"{v.DisplayName} ({DescribeAbsence(v, state, findCause)})");
 
     private static string DescribeAbsence(Voter voter, ClusterState state, Func<CauseContext, Cause?> findCause) =>
-        voter.Endpoint is not { } endpoint ? "never started"
-        : findCause(new(endpoint, state))?.ShortText ?? endpoint.Traits.DisplayName;
+        voter.Endpoint is { } endpoint ? findCause(new(endpoint, state))?.ShortText ?? endpoint.Traits.DisplayName : "not started";
 }

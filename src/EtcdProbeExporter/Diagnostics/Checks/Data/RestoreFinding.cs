@@ -23,7 +23,7 @@ internal static class RestoreFinding
     // The kind is not Data, because the members agree. A restore must go on with starting the remaining members.
     public static readonly Cause RolledBack = new("rolled_back", AlertCatalog.DataRolledBack, RemediationAction.Investigate)
     {
-        RequiredEvidence = "The whole cluster restarted at a lower revision, and kept its ID.",
+        RequiredEvidence = "The whole cluster restarted at a lower revision, and kept its ID or started empty.",
         PresentTense = "went back to an earlier revision",
         PastTense = "went back to an earlier revision",
         Kind = CauseKind.Rollback,

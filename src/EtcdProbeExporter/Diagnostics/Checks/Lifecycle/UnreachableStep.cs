@@ -23,8 +23,8 @@ internal static class UnreachableStep
 
     // kube-proxy rejects connections to a Service that has no endpoints (kubernetes pkg/proxy/iptables/proxier.go).
     private const string MembersOrProxyDown =
-        "Start the members behind {endpoint}: a Kubernetes Service without ready pods refuses connections. "
-        + "If they are running, start the proxy or load balancer there.";
+        $"Start each member behind {{endpoint}} {StepSafety.StartCondition}. "
+        + "A Kubernetes Service without ready pods refuses connections. If the members are running, start the proxy or load balancer there.";
 
     // Measured on etcd 3.4 to 3.7.
     private const string NoSpaceFailsHealth =
@@ -63,7 +63,8 @@ internal static class UnreachableStep
 
         if (context.HasNoSpaceAlarm)
         {
-            return $"Start member {{member}} on node {{node}}, and check whether a liveness probe stopped it. {NoSpaceFailsHealth}";
+            return $"Start member {{member}} on node {{node}} {StepSafety.StartCondition}. "
+                + $"Check whether a liveness probe stopped it. {NoSpaceFailsHealth}";
         }
 
         return HasProblem(endpoint, ConnectionProblem.HostNotFound)

@@ -13,7 +13,7 @@ internal static class MembershipFindings
 {
     private const int MaxListedNames = 12;
 
-    /// <summary>A member that has split off has its own finding, and no step here may add or start it.</summary>
+    /// <summary>A member that has split off has its own finding, and no step here may add it.</summary>
     public static IEnumerable<Finding> CheckMembership(ClusterState state)
     {
         var view = state.View;
@@ -29,7 +29,7 @@ internal static class MembershipFindings
                 $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
         }
 
-        foreach (var member in view.MemberList?.Where(m => m.NeverStarted && !view.IsSplitOff(m)) ?? [])
+        foreach (var member in view.MemberList?.Where(m => m.NeverStarted) ?? [])
         {
             var role = member.IsLearner ? "learner" : "member";
 

@@ -26,13 +26,13 @@ internal static class SplitMemberCauses
     // The kind is not Data, because no client can write to this member. It therefore holds back no other step.
     public static readonly Cause DownAfterSplit = new("down_after_split", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
-        RequiredEvidence = "The member does not respond. It last did so as split_off or original_cluster, and has not been added again.",
+        RequiredEvidence = "The member does not respond. It last did so as split_off or original_cluster.",
         PresentTense = "is down after a split brain",
         PastTense = "was down after a split brain",
         ShortText = "down after a split brain",
         State = EndpointState.Unreachable,
         Condition = HasSplitOff,
-        StepRunbook = AlertCatalog.SplitBrainPage.Name,
+        StepRunbook = Cause.StartupRunbook,
         OtherAlerts = [AlertCatalog.MemberListMismatch, AlertCatalog.SplitBrainPage],
     };
 
@@ -43,9 +43,6 @@ internal static class SplitMemberCauses
         ShortText = "unresponsive after a split brain",
         State = EndpointState.Unresponsive,
     };
-
-    /// <summary>Returns whether the cause is <see cref="DownAfterSplit"/> or its variant for an unresponsive member.</summary>
-    public static bool IsOutOfService(Cause? cause) => cause == DownAfterSplit || cause == UnresponsiveAfterSplit;
 
     /// <summary>
     /// Returns the step for <see cref="SplitOff"/> if the other members have lost their quorum, or null. The survivor of such an outage is

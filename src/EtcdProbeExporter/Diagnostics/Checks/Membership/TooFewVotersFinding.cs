@@ -52,7 +52,6 @@ internal static class TooFewVotersFinding
             Specificity = Specificity.Specific,
             Symptom = SymptomKind.None,
             StepRunbook = Cause.StartupRunbook,
-            StartsMember = true,
         };
         return [Finding.Create(cause, null, summary) with { StepTemplate = Step }];
     }

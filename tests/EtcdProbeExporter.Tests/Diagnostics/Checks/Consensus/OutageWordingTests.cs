@@ -66,8 +66,8 @@ public sealed class OutageWordingTests
     }
 
     [Theory]
-    [InlineData(0, -2, "Bring back 2 of m1 (down), m2 (down), m3 (down)")]
-    [InlineData(1, -1, "Already started: m1. Bring back m2 (down) or m3 (down)")]
+    [InlineData(0, -2, "It needs 2 of m1 (down), m2 (down), m3 (down)")]
+    [InlineData(1, -1, "It needs m2 (down) or m3 (down). Already started: m1")]
     [InlineData(2, -1, "Check m1")]
     public void Member_that_waits_for_a_quorum_need_not_be_brought_back(int started, int tolerance, string advice)
     {

@@ -64,7 +64,7 @@ public sealed class UnreachableStepTests
     {
         var state = TestClusters.CreateState([Refusing(1) with { Kind = EndpointKind.Gateway }], writable: false);
 
-        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the members behind");
+        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start each member behind");
     }
 
     [Fact]
@@ -93,20 +93,19 @@ public sealed class UnreachableStepTests
     {
         var rolledBackAt = TestClusters.Healthy().TakenAt - TimeSpan.FromMinutes(minutesAgo);
         var respondedAt = rolledBackAt + TimeSpan.FromSeconds(hasRespondedSince ? 10 : -10);
-        var requests = Refusing(3).Operations.Select(o => o with { LastSuccessAtUtc = respondedAt });
+        var requests = Running(3).Operations.Select(o => o with { LastSuccessAtUtc = respondedAt });
 
         // The watch matches a reused revision with an event from before the rollback.
         var watch = new OperationSnapshot(ProbeOperation.Watch, null, rolledBackAt + TimeSpan.FromSeconds(5), TimeSpan.Zero);
-        var down = Refusing(3) with { Operations = [.. requests, watch] };
-        var state = TestClusters.CreateState([Running(1), Running(2), down]) with
-        {
-            Restores = [new RecordedRestore(rolledBackAt, new SnapshotRestore(7, 2, 3101, 11))],
-        };
+        var before = TestClusters.CreateState([Running(1), Running(2), Running(3) with { Operations = [.. requests, watch] }]);
+        var restore = new RecordedRestore(rolledBackAt, new SnapshotRestore(7, 2, 3101, 11));
+        var tracker = new LastResponseTracker();
+        tracker.Update(before.Endpoints, before.View, restore);
+        var state = TestClusters.CreateState([Running(1), Running(2), Refusing(3)]);
 
-        var step = Diagnosis.Diagnose(state).FirstStep!;
+        var diagnosis = Diagnosis.Diagnose(state with { Restores = [restore], LastResponses = tracker.Responses });
 
-        step.Action.Should().Be(RemediationAction.Start);
-        step.Text.Contains("only if it was restored", StringComparison.Ordinal).Should().Be(!hasRespondedSince);
+        diagnosis.FindFaultStepText(state.Endpoints[2]).Should().StartWith(hasRespondedSince ? "Start member m3" : "Keep member m3 stopped");
     }
 
     [Theory]

@@ -70,7 +70,7 @@ public sealed class RemovedMemberTests
 
         diagnosis.Findings.Where(finding => !finding.IsRollback)
             .Select(finding => finding.NoticeAdvice ?? diagnosis.GetStepText(finding)).Should()
-            .NotBeEmpty().And.AllSatisfy(step => step.Should().StartWith("Do not start, add or replace"));
+            .NotBeEmpty().And.AllSatisfy(step => step.Should().MatchRegex("^(Do not start, add or replace|Keep member [^ ]+ stopped)"));
     }
 
     [Fact]
@@ -85,6 +85,11 @@ public sealed class RemovedMemberTests
     private static ClusterState CreateCluster(int voters) =>
         TestClusters.CreateState([.. Enumerable.Range(1, voters).Select(number => Running(number, voters))]);
 
-    private static ClusterState WithRollback(ClusterState state, int secondsAgo) =>
-        state with { Restores = [new(state.TakenAt.AddSeconds(-secondsAgo), new(7, 2, 3101, 11))] };
+    private static ClusterState WithRollback(ClusterState state, int secondsAgo)
+    {
+        var rollback = new RecordedRestore(state.TakenAt.AddSeconds(-secondsAgo), new(7, 2, 3101, 11));
+        var tracker = new LastResponseTracker();
+        tracker.Update(state.Endpoints, state.View, rollback);
+        return state with { Restores = [rollback], LastResponses = tracker.Responses };
+    }
 }

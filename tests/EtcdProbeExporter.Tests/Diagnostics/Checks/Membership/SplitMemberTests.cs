@@ -122,9 +122,8 @@ public sealed class SplitMemberTests
         var original = Member(3);
         Diagnose(Member(1), Member(2), original);
         _clusterId = OtherClusterId;
-        var before = Diagnose(Member(1), Member(2), original).State;
-        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
-        _evaluator.ContinueFrom(before);
+        Diagnose(Member(1), Member(2), original);
+        Reload();
 
         FormatStep(Diagnose(Member(1), Member(2), original)).Should().Be("original_cluster m3");
     }
@@ -133,9 +132,8 @@ public sealed class SplitMemberTests
     public void Original_cluster_is_recognized_if_the_others_return_empty_in_the_first_round_after_a_reload()
     {
         var original = Member(3);
-        var before = Diagnose(Refusing(1), Refusing(2), original).State;
-        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
-        _evaluator.ContinueFrom(before);
+        Diagnose(Refusing(1), Refusing(2), original);
+        Reload();
         Diagnose(Pending(1), Pending(2), original);
         _clusterId = OtherClusterId;
 
@@ -191,7 +189,8 @@ public sealed class SplitMemberTests
         var diagnosis = Diagnose(Member(1), Member(2), silent);
 
         FormatStep(diagnosis).Should().Be("down_after_split m3");
-        diagnosis.Steps.Values.Should().NotContain(step => step.Cause.StartsMember);
+        diagnosis.Findings.Select(diagnosis.GetStepText).Where(text => text != "").Should().AllBe(diagnosis.FirstStep!.Text);
+        diagnosis.FirstStep.Text.Should().StartWith("Keep member m3 stopped");
     }
 
     [Fact]
@@ -216,8 +215,8 @@ public sealed class SplitMemberTests
         var diagnosis = Diagnose(Member(1, leader: 0), Refusing(2), Refusing(3));
 
         diagnosis.FirstStep!.Text.Should().StartWith("Start member m2");
-        diagnosis.Findings.Should().Contain(finding => finding.Evidence.EndsWith("Bring back m2 (down)"));
-        diagnosis.FindFaultStepText(diagnosis.State.Endpoints[0]).Should().EndWith("Leave m3:2379 out of service.");
+        diagnosis.Findings.Should().Contain(finding => finding.Evidence.EndsWith("It needs m2 (down)"));
+        diagnosis.FindFaultStepText(diagnosis.State.Endpoints[0]).Should().EndWith("Keep m3 stopped.");
     }
 
     [Fact]
@@ -250,38 +249,22 @@ public sealed class SplitMemberTests
 
         _members = [.. Advertised[..2], AddedAgain];
 
-        Diagnose(Member(1), Member(2), Stopped).FirstStep!.Action.Should().Be(RemediationAction.Start);
-    }
-
-    [Fact]
-    public void Member_is_no_longer_held_back_if_it_was_added_and_started_between_two_member_lists()
-    {
-        Diagnose(Member(1), Member(2), Separate);
-        _members = [.. Advertised[..2], Advertised[2] with { Id = 33 }];
-
-        Diagnose(Member(1), Member(2), Stopped).State.View.SplitMembers.Should().BeEmpty();
-    }
-
-    [Fact]
-    public void Member_list_that_returns_after_a_reload_does_not_count_as_adding_the_member()
-    {
-        var before = Diagnose(Member(1), Member(2), Separate).State;
-        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
-        _evaluator.ContinueFrom(before);
-        Diagnose(Refusing(1), Refusing(2), Separate);
-
-        FormatStep(Diagnose(Member(1), Member(2), Stopped)).Should().Be("down_after_split m3");
+        Diagnose(Member(1), Member(2), Stopped).FirstStep!.Text.Should().MatchRegex("Start it only if [^.]*was emptied and added again");
     }
 
     /// <summary>A restore with a new token changes every ID. The list has the name of a member that has yet to start.</summary>
     [Fact]
-    public void Member_that_is_still_down_after_a_restore_of_all_members_is_started()
+    public void Member_that_is_still_down_after_a_restore_of_all_members_is_started_if_it_was_restored_too()
     {
         Diagnose(Member(1), Member(2), Member(3));
         _clusterId = OtherClusterId;
         _members = [.. Advertised[..2], AddedAgain with { Name = "m3" }];
 
-        Diagnose(Member(1), Member(2), Refusing(3)).FirstStep!.Cause.Name.Should().Be("down");
+        var diagnosis = Diagnose(Member(1), Member(2), Refusing(3));
+
+        FormatStep(diagnosis).Should().Be("down m3");
+        diagnosis.FirstStep!.Text.Should().MatchRegex("Start it only if [^.]*was restored together with the members that run");
+        diagnosis.State.View.FailureTolerance.Should().Be(0);
     }
 
     /// <summary>The replacement was started with settings that made it bootstrap its own cluster.</summary>
@@ -295,7 +278,7 @@ public sealed class SplitMemberTests
         var diagnosis = Diagnose(Member(1), Member(2), Stopped);
 
         FormatStep(diagnosis).Should().Be("down_after_split m3");
-        diagnosis.Steps.Values.Should().NotContain(step => step.Cause.StartsMember);
+        diagnosis.FirstStep!.Text.Should().StartWith("Keep member m3 stopped");
     }
 
     [Fact]
@@ -319,9 +302,8 @@ public sealed class SplitMemberTests
     [Fact]
     public void Reload_does_not_forget_the_stopped_member()
     {
-        var before = Diagnose(Member(1), Member(2), Separate).State;
-        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
-        _evaluator.ContinueFrom(before);
+        Diagnose(Member(1), Member(2), Separate);
+        Reload();
 
         FormatStep(Diagnose(Member(1), Member(2), Refusing(3, hasWorked: false))).Should().Be("down_after_split m3");
     }
@@ -359,6 +341,12 @@ public sealed class SplitMemberTests
             Kind = EndpointKind.Member,
             Members = _members,
         };
+
+    private void Reload()
+    {
+        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3), history: _evaluator.History);
+        _evaluator.TakeOver();
+    }
 
     private Diagnosis Diagnose(params EndpointSnapshot[] endpoints)
     {

@@ -1,0 +1,75 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Tests.Diagnostics;
+
+namespace EtcdProbeExporter.Tests.Health;
+
+/// <summary><see cref="DataIncident"/> explains the notation of the steps.</summary>
+public sealed class ClusterHistoryTests
+{
+    [Theory]
+    [InlineData("hhh --- nnn nnn", 1)]
+    [InlineData("hhh nnn", 1)]
+    [InlineData("hhh --- nn- nnn", 1)]
+    [InlineData("hhh --- rrr rrr", 0)]
+    [InlineData("h-- hnn hnn", 0)]
+    [InlineData("hhh hhs hhs", 0)]
+    [InlineData("nnn --- hhh", 0)]
+    public void New_cluster_ID_is_a_rollback_only_if_the_same_addresses_return_empty(string steps, int rollbacks) =>
+        new DataIncident().Run(steps).State.RollbackCount.Should().Be(rollbacks);
+
+    [Theory]
+    [InlineData("hhh hh- --- ee- ee- ee- eee eee ee-")]
+    [InlineData("hhh --- nn- nn- nn? nnh nnh --l")]
+    [InlineData("hhh shh shh sl- sl- -l- -hh")]
+    [InlineData("hhh hhs hhs hh- hh? hhh")]
+    [InlineData("hhh hh- hhe hhe hh- hh-")]
+    [InlineData("hhh --- rr- rr- rrr rr-")]
+    [InlineData("hhh --- uu- uu- uuu uu-")]
+    public void Reload_at_any_point_of_an_incident_changes_no_verdict_and_no_step(string incident)
+    {
+        var steps = incident.Split(' ');
+        var expected = Run(steps, reloadBefore: -1);
+
+        expected.Distinct().Should().HaveCountGreaterThan(2);
+        for (var i = 1; i < steps.Length; i++)
+        {
+            Run(steps, reloadBefore: i).Should().Equal(expected, $"the reload precedes step {i}");
+        }
+    }
+
+    /// <summary>Only the probes' writes would show it otherwise, and they can be off.</summary>
+    [Fact]
+    public void Rollback_is_found_after_a_reload_that_leaves_only_one_of_three_endpoints()
+    {
+        var incident = new DataIncident();
+        incident.Run("hhh");
+        incident.Reload();
+
+        incident.Run("h - e").State.RollbackCount.Should().Be(1);
+    }
+
+    private static List<string> Run(string[] steps, int reloadBefore)
+    {
+        var incident = new DataIncident();
+        var verdicts = new List<string>();
+        for (var i = 0; i < steps.Length; i++)
+        {
+            if (i == reloadBefore)
+            {
+                incident.Reload();
+            }
+
+            verdicts.Add(Describe(incident.Run(steps[i])));
+        }
+
+        return verdicts;
+    }
+
+    private static string Describe(Diagnosis diagnosis)
+    {
+        var state = diagnosis.State;
+        var doubts = diagnosis.Steps.Values.Where(step => step.KeepsMemberStopped).Select(step => step.Text).Distinct().Order();
+        return $"{state.View.MainClusterId:x} {state.SplitBrain.State} {state.RollbackCount} {state.ViolationCounts.Values.Sum()} "
+            + $"{state.LeaderSince} {state.Changes.Leadership.LeaderChanged} {diagnosis.FirstStep?.Text} {string.Concat(doubts)}";
+    }
+}
