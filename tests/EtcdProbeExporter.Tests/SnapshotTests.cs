@@ -47,7 +47,7 @@ public sealed class SnapshotTests
             .Where(line => !line.Contains("etcd_endpoint=\"m3", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
         using var json = new MemoryStream();
-        await new StatusDocument([report], r => OpenIncidentDocument.FromIncident(r.Incident)).WriteAsync(json, default);
+        new StatusDocument([report], r => OpenIncidentDocument.FromIncident(r.Incident)).Write(json);
 
         SnapshotFile.ShouldBe("metrics.txt", string.Join('\n', series) + "\n");
         SnapshotFile.ShouldBe("status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");

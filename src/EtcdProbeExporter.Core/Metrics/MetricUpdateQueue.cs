@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Metrics;
 
@@ -22,19 +21,18 @@ internal sealed class MetricUpdateQueue
         DrainIfIdle();
     }
 
-    /// <summary>Reads the metrics while updates are held back.</summary>
+    /// <summary>Reads the metrics on the calling thread while updates are held back.</summary>
     /// <param name="read">The callback that reads the metrics. It must not wait for other threads.</param>
     /// <param name="cancellationToken">Cancels the wait for other readers.</param>
     public async Task ReadAsync(Func<Task> read, CancellationToken cancellationToken)
     {
-        await _semaphore.WaitAsync(cancellationToken);
+#pragma warning disable CA1849 // An asynchronous wait would continue on the thread pool.
+        _semaphore.Wait(cancellationToken);
+#pragma warning restore CA1849
         try
         {
             Drain();
-
-            // The read runs outside the thread pool, which has one thread per CPU. Otherwise, probe responses would queue behind the
-            // scrape, and the delay would be measured as etcd latency.
-            await BlockingCall.Start(read).Unwrap();
+            await read();
         }
         finally
         {

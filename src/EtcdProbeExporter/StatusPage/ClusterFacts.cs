@@ -1,8 +1,8 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Health.SplitBrain;
+using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Text;
 
 namespace EtcdProbeExporter.StatusPage;
@@ -12,19 +12,30 @@ internal static class ClusterFacts
 {
     private const string Unknown = "Unknown";
 
-    public static IReadOnlyList<LabeledValue> Create(Diagnosis diagnosis) =>
+    public static IReadOnlyList<LabeledValue> Create(ClusterReport report) =>
     [
-        diagnosis.IsWritable switch
-        {
-            true => new LabeledValue("Writable", "Yes", Severity.Info),
-            false => new LabeledValue("Writable", "No", Severity.Critical),
-            null => new LabeledValue("Writable", Unknown),
-        },
-        CreateLeader(diagnosis.State),
-        new LabeledValue("Term", diagnosis.State.Term?.ToString() ?? Unknown),
-        CreateFailureTolerance(diagnosis.State.View),
-        CreateSplitBrain(diagnosis.State),
+        CreateWritable(report),
+        CreateLeader(report.State),
+        new LabeledValue("Term", report.State.Term?.ToString() ?? Unknown),
+        CreateFailureTolerance(report.State.View),
+        CreateSplitBrain(report.State),
     ];
+
+    private static LabeledValue CreateWritable(ClusterReport report)
+    {
+        const string Label = "Writable";
+
+        // A successful put counts until the next ones have timed out, so a finding can show the outage first.
+        var hasOutage = report.Diagnosis.Findings.Any(finding => finding is { IsFault: true, Cause.StopsWrites: true })
+            && report.Incident is not { WritesSucceed: true };
+        return report.Diagnosis.IsWritable switch
+        {
+            true when hasOutage => new(Label, "Failing", Severity.Critical),
+            true => new(Label, "Yes", Severity.Info),
+            false => new(Label, "No", Severity.Critical),
+            null => new(Label, Unknown),
+        };
+    }
 
     private static LabeledValue CreateLeader(ClusterState state)
     {

@@ -18,9 +18,9 @@ internal static class ClusterSection
 
     public static void Write(HtmlBuilder html, ClusterReport report)
     {
-        html.Add($"<section class=\"cluster\">\n<h2>{report.Name} <span class=\"badge {GetCssClass(report.Diagnosis)}\">");
-        html.Add($"{GetStatusLabel(report.Diagnosis)}</span></h2>\n");
-        LabeledValue.WriteList(html, "facts", ClusterFacts.Create(report.Diagnosis));
+        html.Add($"<section class=\"cluster\" data-key=\"{report.Name}\">\n<h2>{report.Name} ");
+        html.Add($"<span class=\"badge {GetCssClass(report.Diagnosis)}\">{GetStatusLabel(report.Diagnosis)}</span></h2>\n");
+        LabeledValue.WriteList(html, "facts", ClusterFacts.Create(report));
         WriteFirstStep(html, report);
         if (report.Diagnosis.Changes is { } changes)
         {
@@ -122,8 +122,8 @@ internal static class ClusterSection
             var (endpoint, operation, reason) = group.Key;
             var first = group.MinBy(f => f.Probe.EndedAtUtc);
             var last = group.MaxBy(f => f.Probe.EndedAtUtc).Probe;
-            html.Add(
-                $"<tr><th data-of=\"Endpoint\">{endpoint}</th><td data-of=\"Operation\">{DisplayFormat.FormatOperation(operation)}</td>");
+            html.Add($"<tr data-key=\"{endpoint} {operation} {reason?.ToString()}\"><th data-of=\"Endpoint\">{endpoint}</th>");
+            html.Add($"<td data-of=\"Operation\">{DisplayFormat.FormatOperation(operation)}</td>");
             html.Add($"<td data-of=\"Reason\">{(reason is { } failureReason ? DisplayFormat.FormatReason(failureReason) : "")}</td>");
             html.Add($"<td data-of=\"Count\">{group.Count()}</td>");
             html.Add($"<td data-of=\"First (UTC)\">{TimeFormat.FormatTimeOfDay(first.Probe.EndedAtUtc)}");

@@ -47,7 +47,8 @@ internal static partial class EndpointSection
         var address = row[0].Text;
         var name = row[1].Text;
         var cssClass = SeverityStyle.GetCssClass(level);
-        html.Add($"<tbody data-level=\"{cssClass}\"><tr><th scope=\"row\"><strong>{(name.Length > 0 ? name : address)}</strong>");
+        html.Add($"<tbody data-level=\"{cssClass}\" data-key=\"{endpoint.Label}\">");
+        html.Add($"<tr><th scope=\"row\"><strong>{(name.Length > 0 ? name : address)}</strong>");
         if (GetRole(endpoint, cluster.State) is { } role)
         {
             html.Add($" <span class=\"role\">{role}</span>");

@@ -20,7 +20,7 @@ internal static class FindingList
         foreach (var (finding, text, step, consequences) in diagnosis.FormatFindings())
         {
             var level = StatusWording.GetLabel(finding);
-            html.Add($"<li><span class=\"badge {level}\">{level}</span><div>");
+            html.Add($"<li data-key=\"{finding.Runbook} {finding.Endpoint}\"><span class=\"badge {level}\">{level}</span><div>");
             if (finding is { IsFault: true, Endpoint: not null, DegradedEndpoints: [] } && text != finding.Summary)
             {
                 // The endpoint table already shows the evidence as labeled values.

@@ -6,11 +6,9 @@ using EtcdProbeExporter.Reports.Text;
 
 namespace EtcdProbeExporter.StatusPage;
 
-/// <summary>Renders a cluster's recent incidents, newest first, each with a summary, a chart, its impact and its timeline.</summary>
+/// <summary>Renders a cluster's retained incidents, newest first, each with a summary, a chart, its impact and its timeline.</summary>
 internal static class IncidentSection
 {
-    public const int MaxIncidents = 5;
-
     private const int MaxEvents = 30;
 
     public static void Write(HtmlBuilder html, ClusterReport report)
@@ -21,7 +19,7 @@ internal static class IncidentSection
         }
 
         html.AddLiteral("<h3>Incidents</h3>\n");
-        foreach (var incident in report.Incidents.Reverse().Take(MaxIncidents))
+        foreach (var incident in report.Incidents.Reverse())
         {
             var isOpen = incident.Ended is null;
             var isOngoing = IncidentHeadline.HasOngoingFault(incident);
@@ -29,9 +27,7 @@ internal static class IncidentSection
             var cssClass = isOngoing ? incident.Level : "ok";
             var statusLabel = GetStatusLabel(incident);
             html.Add($"><summary><span class=\"badge {cssClass}\">{statusLabel}</span> <span class=\"muted\">");
-            var began = TimeFormat.FormatRecent(incident.Began, report.TakenAt);
-            var period = incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, report.TakenAt)}" : $"since {began}";
-            html.Add($"{period}");
+            html.Add($"{FormatPeriod(incident, report.TakenAt)}");
             html.Add($"</span> {(isOngoing ? "" : incident.Sentence)}</summary>\n"); // An ongoing incident leads the cluster's section.
             LabeledValue.WriteList(html, "values", GetImpact(incident));
             IncidentChart.Write(html, incident, report.TakenAt);
@@ -47,6 +43,14 @@ internal static class IncidentSection
             WriteEvents(html, incident, TimeFormat.CreateIncidentFormatter(incident, report.TakenAt));
             html.AddLiteral("</details>\n");
         }
+    }
+
+    /// <summary>Formats the start and end to the second. An incident of an earlier day has its date.</summary>
+    public static string FormatPeriod(Incident incident, DateTimeOffset now)
+    {
+        var isToday = incident.Began.UtcDateTime.Date == now.UtcDateTime.Date;
+        var began = isToday ? TimeFormat.FormatTimeOfDay(incident.Began) : incident.Began.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss");
+        return incident.Ended is { } ended ? $"{began} to {TimeFormat.CreateIncidentFormatter(incident, now)(ended)}" : $"since {began}";
     }
 
     private static string GetStatusLabel(Incident incident)

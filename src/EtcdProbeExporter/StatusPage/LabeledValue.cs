@@ -19,7 +19,8 @@ internal sealed record LabeledValue(string Label, string Value, Severity? Level 
         html.Add($"<dl class=\"{cssClass}\">");
         foreach (var (label, value, level, note) in list)
         {
-            html.Add($"<div><dt>{label}</dt><dd class=\"{SeverityStyle.GetCssClass(level)}\">{value}</dd>");
+            // Without the space, a double click would select the label and the value as one word.
+            html.Add($"<div data-key=\"{label}\"><dt>{label}</dt> <dd class=\"{SeverityStyle.GetCssClass(level)}\">{value}</dd>");
             if (note.Length > 0)
             {
                 html.Add($"<dd class=\"note\">{note}</dd>");

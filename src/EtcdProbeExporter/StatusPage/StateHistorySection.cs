@@ -17,8 +17,6 @@ internal static class StateHistorySection
     /// <summary>The minimum width of an unhealthy band, so that even a short one is visible and can be tapped.</summary>
     private const int MinUnhealthyWidth = 6;
 
-    private static readonly TimeSpan Window = TimeSpan.FromHours(24);
-
     public static void Write(HtmlBuilder html, ClusterReport cluster)
     {
         if (cluster.ObservedSince is not { } knownSince)
@@ -26,9 +24,8 @@ internal static class StateHistorySection
             return;
         }
 
-        var from = cluster.TakenAt - Window;
+        var from = cluster.TakenAt - RecentIncidents.Window;
         var to = cluster.TakenAt;
-        var incidentCount = cluster.Incidents.Count(i => (i.Ended ?? to) >= from);
         var endpoints = cluster.State.Endpoints;
         var names = endpoints.Select(e => DisplayFormat.GetMemberName(e.Probes, cluster.State.View)).ToList();
         var hasUniqueNames = names.All(name => name.Length > 0) && names.Distinct().Count() == names.Count;
@@ -40,7 +37,7 @@ internal static class StateHistorySection
             .ToList();
         var visibleNames = rows.OrderBy(row => !row.IsDegraded && row.Bands.All(IsHealthyOrUnknown))
             .Take(MaxRows).Select(row => row.Name).ToHashSet();
-        html.Add($"<h3>{FormatHeading(incidentCount, knownSince > from ? knownSince : null, to)}</h3>\n<div class=\"drawing day\">\n");
+        html.Add($"<h3>{FormatHeading(cluster, knownSince > from ? knownSince : null)}</h3>\n<div class=\"drawing day\">\n");
         foreach (var (name, bands, isDegraded) in rows.Where(row => visibleNames.Contains(row.Name)))
         {
             html.Add($"<span>{name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
@@ -78,7 +75,7 @@ internal static class StateHistorySection
         var to = GetX(band.To);
         var cssClass = band.State is { } state ? SeverityStyle.GetCssClass(state) : "unknown";
         var width = IsHealthyOrUnknown(band) ? to - from : Math.Max(MinUnhealthyWidth, to - from);
-        var incident = IsHealthyOrUnknown(band) ? null : cluster.Incidents.TakeLast(IncidentSection.MaxIncidents)
+        var incident = IsHealthyOrUnknown(band) ? null : cluster.Incidents
             .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? cluster.TakenAt) >= band.From);
         if (incident is not null)
         {
@@ -90,7 +87,7 @@ internal static class StateHistorySection
         html.Add($"to {TimeFormat.FormatRecent(band.To, cluster.TakenAt)}</title></rect>");
         html.AddLiteral(incident is null ? "" : "</a>");
 
-        int GetX(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((cluster.TakenAt - at) / Window)));
+        int GetX(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((cluster.TakenAt - at) / RecentIncidents.Window)));
     }
 
     // The healthy state includes periods in which the endpoint was degraded.
@@ -101,13 +98,13 @@ internal static class StateHistorySection
         { } state => EndpointStateTraits.Get(state).DisplayName,
     };
 
-    private static string FormatHeading(int incidentCount, DateTimeOffset? knownSince, DateTimeOffset now) =>
-        (incidentCount, knownSince) switch
+    private static string FormatHeading(ClusterReport cluster, DateTimeOffset? knownSince) =>
+        (RecentIncidents.Count(cluster), knownSince) switch
         {
             (0, null) => "No incidents in the last 24 hours",
-            (0, { } since) => $"No incidents since {TimeFormat.FormatRecent(since, now)}, when monitoring started",
+            (0, { } since) => $"No incidents since {TimeFormat.FormatRecent(since, cluster.TakenAt)}, when monitoring started",
             (1, _) => "1 incident in the last 24 hours",
-            _ => $"{incidentCount} incidents in the last 24 hours",
+            _ => $"{RecentIncidents.FormatCount(cluster)} incidents in the last 24 hours",
         };
 
     private static bool IsHealthyOrUnknown(StateBand band) =>

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Reports;
-using EtcdProbeExporter.Reports.Text;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -16,9 +15,6 @@ namespace EtcdProbeExporter.StatusPage;
 /// <param name="telemetryPath">The target of the metrics link.</param>
 internal sealed class StatusPageRenderer(string version, string telemetryPath)
 {
-    /// <summary>The maximum number of unhealthy clusters shown in full. The limit keeps a page of 50 clusters small and readable.</summary>
-    public const int MaxDetailedClusters = 3;
-
     private static readonly string Style = ShippedFiles.ReadResource("page.css");
     private static readonly string Script = ShippedFiles.ReadResource("page.js");
 
@@ -28,110 +24,63 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
 
     public ShardConfiguration Shard { get; init; } = new();
 
-    /// <summary>Renders the page, or returns null if the requested cluster does not exist.</summary>
+    /// <summary>Renders the page. If the requested cluster does not exist, the page says so and lists the clusters.</summary>
     /// <param name="clusters">The cluster reports, in configuration order.</param>
     /// <param name="clusterName">The name of the requested cluster, or null for all clusters.</param>
     /// <param name="configuration">The effective configuration as text, with secrets already redacted.</param>
-    public string? Render(IReadOnlyList<ClusterReport> clusters, string? clusterName, string configuration)
+    public string Render(IReadOnlyList<ClusterReport> clusters, string? clusterName, string configuration)
     {
         var selected = clusterName is null ? clusters : [.. clusters.Where(c => c.Name == clusterName)];
-        if (selected.Count == 0 && clusterName is not null)
-        {
-            return null;
-        }
-
-        var html = HtmlBuilder.BeginPage(FormatTitle(selected));
+        var unknownName = selected.Count == 0 ? clusterName : null;
+        var html = HtmlBuilder.BeginPage(unknownName is null ? FormatTitle(selected) : "Cluster not found");
         html.AddLiteral("\n<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n<style>").AddLiteral(Style)
             .AddLiteral("</style>\n</head>\n<body class=\"status\">\n");
-        html.AddLiteral("<main id=\"status\">\n");
-        html.Add(
-            $"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {FormatEvaluationTime(selected)}</p></header>\n");
+        html.AddLiteral("<p id=\"stale\" role=\"alert\"></p>\n<main id=\"status\">\n<header><h1>etcd probe exporter</h1>");
+        var evaluatedAt = FormatEvaluationTime(unknownName is null ? selected : clusters);
+        html.Add($"<p class=\"muted\">version {version}, as of <time>{evaluatedAt}</time></p></header>\n");
         if (Shard.IsSharded)
         {
             var scope = clusters.Count == 0 ? "No clusters are assigned to it." : "The clusters of other shards are not shown.";
             html.Add($"<p class=\"muted\">This exporter is {Shard.ToString()}. {scope}</p>\n");
         }
 
-        if (selected.Count == 1)
+        if (unknownName is not null)
+        {
+            WriteNotFound(html, unknownName, clusters);
+        }
+        else if (selected.Count == 1)
         {
             html.AddLiteral(clusters.Count > 1 ? "<p><a href=\"./\">All clusters</a></p>\n" : "");
             ClusterSection.Write(html, selected[0]);
         }
         else if (selected.Count > 0)
         {
-            WriteOverview(html, selected);
+            OverviewSection.Write(html, selected);
         }
 
         html.AddLiteral("</main>\n<footer>\n");
         html.Add($"<p><a href=\"{telemetryPath.TrimStart('/')}\">Metrics</a> ");
-        html.AddLiteral("<a href=\"api/v1/status\">This page as JSON</a> <a href=\"api/v1/incidents\">Incidents as JSON</a> ");
-        html.AddLiteral("<a href=\"sd/etcd\">Prometheus targets</a> <a href=\"runbooks/\">Runbooks</a></p>\n");
+        var query = selected is [var only] ? OverviewSection.GetClusterUrl(only) : "";
+        html.Add($"<a href=\"api/v1/status\">Status as JSON</a> <a href=\"api/v1/incidents{query}\">Incidents as JSON</a> ");
+        html.Add($"<a href=\"sd/etcd\">Prometheus targets</a> <a href=\"runbooks/{query}\">Runbooks</a></p>\n");
         html.Add($"<details data-key=\"configuration\"><summary>Effective configuration</summary><pre>{configuration}</pre>");
         html.AddLiteral("</details>\n");
         html.AddLiteral("</footer>\n<script>").AddLiteral(Script).AddLiteral("</script>\n</body>\n</html>\n");
         return html.ToString();
     }
 
-    private static void WriteOverview(HtmlBuilder html, IReadOnlyList<ClusterReport> clusters)
+    private void WriteNotFound(HtmlBuilder html, string name, IReadOnlyList<ClusterReport> clusters)
     {
-        var unhealthy = clusters.Where(c => !c.Diagnosis.IsAllClear).OrderBy(c => c.Diagnosis.Findings[0].Level)
-            .ThenByDescending(c => c.Diagnosis.IsWritable == false).ToList();
-        var healthy = clusters.Where(c => c.Diagnosis.IsAllClear).ToList();
-        var healthyCount = unhealthy.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
-        html.Add($"<p class=\"fleet\">{healthyCount} clusters are healthy.</p>\n");
-        if (unhealthy.Count > 0)
-        {
-            html.AddLiteral("<table>\n<thead><tr><th>Cluster</th><th>State</th><th>Problem</th>")
-                .AddLiteral("<th>Since</th></tr></thead>\n<tbody>\n");
-            foreach (var cluster in unhealthy)
-            {
-                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.GetCssClass(cluster.Diagnosis)}\">");
-                html.Add($"{ClusterSection.GetStatusLabel(cluster.Diagnosis)}</span></td>");
-                html.Add($"<td data-of=\"Problem\">{StatusWording.GetProblem(cluster)}</td>");
-                var since = cluster.Incident is { } incident ? TimeFormat.FormatRecent(incident.Began, cluster.TakenAt) : "";
-                html.Add($"<td data-of=\"Since\" class=\"whole\">{since}</td></tr>\n");
-            }
-
-            html.AddLiteral("</tbody></table>\n");
-        }
-
-        foreach (var cluster in unhealthy.Take(MaxDetailedClusters))
-        {
-            ClusterSection.Write(html, cluster);
-        }
-
-        if (healthy.Count > 0)
-        {
-            WriteHealthyClusters(html, healthy, isExpanded: unhealthy.Count == 0);
-        }
-    }
-
-    private static void WriteHealthyClusters(HtmlBuilder html, List<ClusterReport> clusters, bool isExpanded)
-    {
-        html.AddLiteral("<details class=\"cluster\" data-key=\"healthy\"").AddLiteral(isExpanded ? " open" : "");
-        html.Add($"><summary>Healthy: {clusters.Count}</summary>\n<table>\n<thead><tr><th>Cluster</th>");
-        foreach (var fact in ClusterFacts.Create(clusters[0].Diagnosis))
-        {
-            html.Add($"<th>{fact.Label}</th>");
-        }
-
-        html.AddLiteral("</tr></thead>\n<tbody>\n");
+        var owner = Shard.DescribeOtherOwner(name) is { } description ? $"; {description}" : "";
+        html.Add($"<p class=\"fleet\">Cluster not found</p>\n<p>This exporter does not probe a cluster named <strong>{name}</strong>");
+        html.Add($"{owner}.</p>\n<p><a href=\"./\">All clusters</a></p>\n<ul>\n");
         foreach (var cluster in clusters)
         {
-            html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
-            foreach (var fact in ClusterFacts.Create(cluster.Diagnosis))
-            {
-                html.Add($"<td data-of=\"{fact.Label}\">{fact.Value}</td>");
-            }
-
-            html.AddLiteral("</tr>\n");
+            html.Add($"<li><a href=\"{OverviewSection.GetClusterUrl(cluster)}\">{cluster.Name}</a></li>\n");
         }
 
-        html.AddLiteral("</tbody></table></details>\n");
+        html.AddLiteral("</ul>\n");
     }
-
-    private static string GetClusterUrl(ClusterReport cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
 
     /// <summary>Builds a title that identifies the clusters and their health in a browser tab.</summary>
     private static string FormatTitle(IReadOnlyList<ClusterReport> clusters)

@@ -13,16 +13,12 @@ namespace EtcdProbeExporter.Web;
 /// <param name="exporter">The source of the current cluster states.</param>
 internal sealed class IncidentEndpoints(IncidentStore incidentStore, IExporterStatus exporter, RenderGuard guard)
 {
-    public Task HandleIncidentsAsync(HttpContext context) =>
-        SendFilteredAsync(context, (cluster, since) => guard.RenderIncidents(
-            "/api/v1/incidents",
-            incidentStore.GetIncidents(cluster, since),
-            incidents => JsonSerializer.SerializeToUtf8Bytes(
-                new IncidentsDocument { Incidents = incidents }, IncidentJson.Indented.IncidentsDocument)));
+    private readonly FleetRoute _incidentsRoute = new(HttpResponseExtensions.Json);
+    private readonly FleetRoute _eventsRoute = new(HttpResponseExtensions.Json);
 
-    public Task HandleEventsAsync(HttpContext context) =>
-        SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
-            new EventsDocument { Events = incidentStore.GetEvents(cluster, since) }, IncidentJson.Indented.EventsDocument));
+    public Task HandleIncidentsAsync(HttpContext context) => ServeFilteredAsync(context, _incidentsRoute, RenderIncidents);
+
+    public Task HandleEventsAsync(HttpContext context) => ServeFilteredAsync(context, _eventsRoute, RenderEvents);
 
     /// <summary>
     /// Responds with 200 if the cluster or endpoint is usable and within <c>?max_latency=</c>, and 503 otherwise. The body is a one-line
@@ -71,11 +67,25 @@ internal sealed class IncidentEndpoints(IncidentStore incidentStore, IExporterSt
     private static TimeSpan? ParseMaxLatency(string text) =>
         GoDuration.Parse(text) is (var limit, null) && limit > TimeSpan.Zero ? limit : null;
 
-    private Task SendFilteredAsync(HttpContext context, Func<string?, DateTimeOffset?, byte[]> serialize)
+    private void RenderIncidents(CompressedResponse response, string? cluster, DateTimeOffset? since) =>
+        guard.RenderIncidents("/api/v1/incidents", incidentStore.GetIncidents(cluster, since), incidents =>
+        {
+            using var body = response.Begin();
+            JsonSerializer.Serialize(body, new IncidentsDocument { Incidents = incidents }, IncidentJson.Indented.IncidentsDocument);
+        });
+
+    private void RenderEvents(CompressedResponse response, string? cluster, DateTimeOffset? since)
+    {
+        var document = new EventsDocument { Events = incidentStore.GetEvents(cluster, since) };
+        using var body = response.Begin();
+        JsonSerializer.Serialize(body, document, IncidentJson.Indented.EventsDocument);
+    }
+
+    private Task ServeFilteredAsync(HttpContext context, FleetRoute route, Action<CompressedResponse, string?, DateTimeOffset?> render)
     {
         var text = context.Request.GetQueryValue("since");
-        var since = text is null ? null : ParseSince(text);
-        if (text is not null && since is null)
+        var getSince = ParseSince(text);
+        if (getSince is null)
         {
             return HttpResponseExtensions.SendAsync(
                 context,
@@ -87,16 +97,22 @@ internal sealed class IncidentEndpoints(IncidentStore incidentStore, IExporterSt
         var cluster = context.Request.GetQueryValue("cluster");
         return cluster is not null && !exporter.Shard.Owns(cluster)
             ? ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster)
-            : HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, serialize(cluster, since));
+            : route.ServeAsync(context, response => render(response, cluster, getSince()));
     }
 
-    private DateTimeOffset? ParseSince(string text)
+    /// <summary>Returns null for invalid text. A duration counts back from the moment of rendering, because a request may wait.</summary>
+    private Func<DateTimeOffset?>? ParseSince(string? text)
     {
-        if (PrometheusDuration.Parse(text) is (var span, null))
+        if (text is null)
         {
-            return incidentStore.Now - span;
+            return () => null;
         }
 
-        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at : null;
+        if (PrometheusDuration.Parse(text) is (var span, null))
+        {
+            return () => incidentStore.Now - span;
+        }
+
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? () => at : null;
     }
 }

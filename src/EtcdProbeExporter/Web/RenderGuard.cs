@@ -12,31 +12,30 @@ namespace EtcdProbeExporter.Web;
 internal sealed class RenderGuard(InternalErrorReporter errors)
 {
     /// <summary>Renders the reports. A report that cannot be rendered is replaced with one that shows only the internal error.</summary>
-    public T RenderReports<T>(string route, IReadOnlyList<ClusterReport> reports, Func<IReadOnlyList<ClusterReport>, T> render) =>
+    public void RenderReports(string route, IReadOnlyList<ClusterReport> reports, Action<IReadOnlyList<ClusterReport>> render) =>
         Render(route, reports, render, report => report.Name, CreatePlaceholder);
 
     /// <summary>Renders the incidents. An incident that cannot be rendered is omitted.</summary>
-    public T RenderIncidents<T>(string route, IReadOnlyList<Incident> incidents, Func<IReadOnlyList<Incident>, T> render) =>
+    public void RenderIncidents(string route, IReadOnlyList<Incident> incidents, Action<IReadOnlyList<Incident>> render) =>
         Render(route, incidents, render, incident => incident.Cluster, _ => null);
 
-    private T Render<TItem, T>(
+    private void Render<TItem>(
         string route,
         IReadOnlyList<TItem> items,
-        Func<IReadOnlyList<TItem>, T> render,
+        Action<IReadOnlyList<TItem>> render,
         Func<TItem, string> getCluster,
         Func<TItem, TItem?> replace)
         where TItem : class
     {
         try
         {
-            return render(items);
+            render(items);
         }
         catch (Exception e)
         {
             var failed = items.Where(item => !CanRender(item)).ToHashSet<TItem>(ReferenceEqualityComparer.Instance);
-            var result = render([.. items.Select(item => failed.Contains(item) ? replace(item) : item).OfType<TItem>()]);
+            render([.. items.Select(item => failed.Contains(item) ? replace(item) : item).OfType<TItem>()]);
             errors.Report(ExporterComponent.HttpRequest, $"{route}, cluster {string.Join(", ", failed.Select(getCluster).Distinct())}", e);
-            return result;
         }
 
         bool CanRender(TItem item)

@@ -2,6 +2,7 @@ using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Json;
 using EtcdProbeExporter.StatusPage;
 
@@ -15,6 +16,9 @@ internal sealed class Routes(
     private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath) { Shard = exporter.Shard };
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
     private readonly RenderGuard _guard = new(errors);
+    private readonly FleetRoute _pageRoute = new("text/html; charset=utf-8");
+    private readonly FleetRoute _statusRoute = new(HttpResponseExtensions.Json);
+    private readonly FleetRoute _targetsRoute = new(HttpResponseExtensions.Json);
 
     public void Map(WebApplication app)
     {
@@ -69,27 +73,25 @@ internal sealed class Routes(
 
     private Task HandleStatusAsync(HttpContext context)
     {
-        // The document is streamed as it is serialized, because it reaches several megabytes with 300 endpoints.
-        context.Response.ContentType = HttpResponseExtensions.Json;
         var address = GetScrapeAddress(context.Request) is { } at
             && Uri.TryCreate($"{at.Scheme}://{at.Authority}{at.PathPrefix}", UriKind.Absolute, out var url) ? url : null;
-        var document = _guard.RenderReports("/api/v1/status", exporter.GetClusterReports(), reports =>
-            new StatusDocument(reports, report => OpenIncidentDocument.FromIncident(report.Incident), address).EnsureSerializable());
-        return document.WriteAsync(context.Response.Body, context.RequestAborted);
+        return ServeReportsAsync(context, _statusRoute, "/api/v1/status", (response, reports) =>
+        {
+            using var body = response.Begin();
+            new StatusDocument(reports, report => OpenIncidentDocument.FromIncident(report.Incident), address).Write(body);
+        });
     }
 
     private Task HandleStatusPageAsync(HttpContext context)
     {
         var cluster = context.Request.GetQueryValue("cluster");
-        var configuration = exporter.Configuration;
-        var page = _guard.RenderReports("/", exporter.GetClusterReports(), reports => _page.Render(reports, cluster, configuration));
-        if (page is null)
-        {
-            return ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster);
-        }
-
         context.Response.Headers.ContentSecurityPolicy = StatusPageRenderer.ContentSecurityPolicy;
-        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
+        return ServeReportsAsync(context, _pageRoute, "/", (response, reports) =>
+        {
+            var exists = cluster is null || reports.Any(report => report.Name == cluster);
+            using var body = response.Begin(exists ? StatusCodes.Status200OK : StatusCodes.Status404NotFound);
+            body.Write(Encoding.UTF8.GetBytes(_page.Render(reports, cluster, exporter.Configuration)));
+        });
     }
 
     private Task HandleTargetsAsync(HttpContext context)
@@ -108,10 +110,17 @@ internal sealed class Routes(
             address = new ScrapeAddress("http", "", "");
         }
 
-        var targets = _guard.RenderReports(
-            "/sd/etcd", exporter.GetClusterReports(), reports => ServiceDiscovery.Serialize(exporter, address, direct, reports));
-        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, targets);
+        return ServeReportsAsync(context, _targetsRoute, "/sd/etcd", (response, reports) =>
+        {
+            using var body = response.Begin();
+            body.Write(ServiceDiscovery.Serialize(exporter, address, direct, reports));
+        });
     }
+
+    private Task ServeReportsAsync(
+        HttpContext context, FleetRoute route, string path, Action<CompressedResponse, IReadOnlyList<ClusterReport>> render) =>
+        route.ServeAsync(
+            context, response => _guard.RenderReports(path, exporter.GetClusterReports(), reports => render(response, reports)));
 
     // Unless an external URL is configured, assume that the client will scrape the same address that it used for this request. Kestrel
     // rejects a Host header that is not host or host:port with 400 (HttpUtilities.IsHostHeaderValid), but allows an empty one.

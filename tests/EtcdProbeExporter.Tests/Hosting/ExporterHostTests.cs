@@ -141,7 +141,7 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
         (await _client.GetStringAsync("/")).Should()
             .Contain("This exporter is shard 1 of 3. No clusters are assigned to it.").And.Contain("--shard=1").And.NotContain("All 0");
         (await _client.GetStringAsync("/runbooks/EtcdNoLeader?cluster=a")).Should().Contain("not filled in: this exporter is shard 1 of 3");
-        foreach (var path in new[] { "/", "/api/v1/health", "/api/v1/incidents", "/api/v1/events", "/etcd/metrics" })
+        foreach (var path in new[] { "/api/v1/health", "/api/v1/incidents", "/api/v1/events", "/etcd/metrics" })
         {
             using var response = await _client.GetAsync($"{path}?cluster=a");
 
@@ -149,6 +149,10 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
             (await response.Content.ReadAsStringAsync()).Should()
                 .EndWith("not found; this exporter is shard 1 of 3, and that cluster name is assigned to shard 2\n", path);
         }
+
+        using var page = await _client.GetAsync("/?cluster=a");
+        page.StatusCode.Should().Be(HttpStatusCode.NotFound);
+        (await page.Content.ReadAsStringAsync()).Should().Contain("that cluster name is assigned to shard 2");
     }
 
     [Fact]

@@ -29,17 +29,6 @@ public sealed class MetricUpdateQueueTests
         _applied.Should().Equal(1, 2);
     }
 
-    /// <summary>With one CPU, the pool has one thread, so a scrape on that thread would delay every etcd response.</summary>
-    [Fact]
-    public async Task Read_does_not_run_on_the_thread_pool()
-    {
-        bool? isInPool = null;
-
-        await Task.Run(() => _queue.ReadAsync(() => Task.FromResult(isInPool = Thread.CurrentThread.IsThreadPoolThread), default));
-
-        isInPool.Should().BeFalse();
-    }
-
     [Fact]
     public async Task Concurrent_reader_never_sees_a_partial_update()
     {

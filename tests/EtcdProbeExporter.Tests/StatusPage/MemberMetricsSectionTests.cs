@@ -36,7 +36,7 @@ public sealed class MemberMetricsSectionTests
         var reports = Enumerable.Range(0, 300)
             .Select(i => new ClusterReport(WithNotice(state with { Probes = state.Probes with { Name = $"c{i}" } })));
 
-        Render([.. reports]).Should().Contain("<div class=\"metrics\">", Exactly.Times(StatusPageRenderer.MaxDetailedClusters));
+        Render([.. reports]).Should().Contain("<div class=\"metrics\">", Exactly.Times(OverviewSection.MaxDetailedClusters));
     }
 
     private static string Render(params ClusterReport[] reports) => new StatusPageRenderer("1", "/metrics").Render(reports, null, "")!;

@@ -8,6 +8,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.SplitBrain;
 using EtcdProbeExporter.Health.Stalls;
+using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Results;
 using EtcdProbeExporter.Reports;
@@ -70,7 +71,7 @@ public sealed class StatusPageTests
 
         GetValues(page, "facts").Should().Contain(["Writable: No", "Leader: None", "Failure tolerance: Quorum lost (3 voting members)"]);
         GetValues(page, "values evidence").Should().Equal("Last error: no leader");
-        page.Should().Contain("<dt>Last error</dt><dd class=\"\">Connect: Connection refused</dd>");
+        page.Should().Contain("<dt>Last error</dt> <dd class=\"\">Connect: Connection refused</dd>");
     }
 
     [Fact]
@@ -155,7 +156,7 @@ public sealed class StatusPageTests
         page.IndexOf($"m1 {StalledDiskCauses.DiskStalled.PresentTense}", StringComparison.Ordinal).Should()
             .BeInRange(0, page.IndexOf("Healthy: 49", StringComparison.Ordinal)).And
             .BeLessThan(page.IndexOf("<svg", StringComparison.Ordinal));
-        page.Split("<section").Should().HaveCount(2, "only the unhealthy cluster is shown in full");
+        page.Split("<table class=\"endpoints\"").Should().HaveCount(2, "only the unhealthy cluster is shown in full");
         page.Should().Contain("href=\"?cluster=c7\"");
 
         EndpointSnapshot WithRecentProbes(EndpointSnapshot endpoint) =>
@@ -234,7 +235,7 @@ public sealed class StatusPageTests
     {
         var page = RenderPage(TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 1, 3)));
 
-        Regex.Matches(page, "<tbody data-level=\"(.*?)\">.*?<strong>(.*?)<").Select(m => $"{m.Groups[2]} {m.Groups[1]}")
+        Regex.Matches(page, "<tbody data-level=\"(.*?)\".*?<strong>(.*?)<").Select(m => $"{m.Groups[2]} {m.Groups[1]}")
             .Should().Equal("m3 warning", "m1 ok", "m2 ok");
     }
 
@@ -299,11 +300,97 @@ public sealed class StatusPageTests
         page.Should().Contain($"<td data-of=\"First (UTC)\">{expectedFirst}</td>");
     }
 
+    [Theory]
+    [InlineData(6, "6 incidents")]
+    [InlineData(Incident.MaxRetained, "20 or more incidents")]
+    public void Cluster_page_lists_every_incident_that_its_heading_counts(int count, string heading)
+    {
+        var page = RenderPage(RecoverFromIncidents(count));
+
+        page.Should().Contain("<details class=\"incident\"", Exactly.Times(count)).And.Contain($"<h3>{heading} in the last 24 hours");
+    }
+
+    [Theory]
+    [InlineData(23, true)]
+    [InlineData(25, false)]
+    public void Overview_lists_a_recovered_cluster_outside_the_healthy_ones_for_a_day(int hoursLater, bool isListed)
+    {
+        var recovered = RecoverFromIncidents(2);
+        var later = recovered.State with { Probes = recovered.State.Probes with { TakenAtUtc = recovered.TakenAt.AddHours(hoursLater) } };
+        var hung = TestClusters.HungLeader();
+        var other = TestClusters.CreateReport(hung with { Probes = hung.Probes with { Name = "other" } });
+
+        var page = new StatusPageRenderer("1.0.0", "/metrics")
+            .Render([recovered with { Diagnosis = recovered.Diagnosis with { State = later } }, other], null, "");
+
+        HtmlInspector.EnsureWellFormed(page);
+        var visible = page[..page.IndexOf("<summary>Healthy: 1", StringComparison.Ordinal)];
+        visible.Contains("1 of 2 clusters had an incident in the last 24 hours", StringComparison.Ordinal).Should().Be(isListed);
+        visible.Contains($"href=\"?cluster=prod#{recovered.Incidents[^1].Id}\"", StringComparison.Ordinal).Should().Be(isListed);
+    }
+
+    [Fact]
+    public void Incident_of_an_earlier_day_keeps_its_seconds()
+    {
+        var report = RecoverFromIncidents(1);
+        var began = TestClusters.Now.AddDays(-1);
+        var incident = report.Incidents[0] with { Began = began, Ended = began.AddSeconds(6) };
+
+        RenderPage(report with { Incidents = [incident] }).Should().Contain("2026-02-28 03:00:00 to 03:00:06");
+    }
+
+    [Fact]
+    public void Writable_is_not_green_while_the_headline_reports_an_outage()
+    {
+        var outage = TestIncidentRecorder.CreateCluster(leader: 0, 1, 2);
+        var recorder = new TestIncidentRecorder();
+        recorder.Record(TestClusters.Healthy());
+
+        recorder.Record(outage with { Probes = outage.Probes with { IsWritable = true } });
+
+        var page = RenderPage(recorder.LatestReport!);
+        page.Should().Contain("are failing on all endpoints");
+        GetValues(page, "facts").Should().Contain("Writable: Failing");
+    }
+
+    [Fact]
+    public void Writable_stays_green_while_one_member_is_down()
+    {
+        var recorder = new TestIncidentRecorder();
+        recorder.Record(TestClusters.Healthy());
+
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 10);
+
+        GetValues(RenderPage(recorder.LatestReport!), "facts").Should().Contain("Writable: Yes");
+    }
+
+    [Fact]
+    public void Cluster_page_keeps_its_cluster_in_the_links_to_runbooks_and_incidents()
+    {
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.HungLeader()));
+
+        Regex.Matches(page, "href=\"((?:runbooks|api/v1/incidents)[^\"]*)").Select(link => link.Groups[1].Value).Should()
+            .Contain(["runbooks/?cluster=prod", "api/v1/incidents?cluster=prod"]).And.OnlyContain(url => url.Contains("?cluster=prod"));
+    }
+
+    private static ClusterReport RecoverFromIncidents(int count)
+    {
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        for (var i = 0; i < count; i++)
+        {
+            recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 10);
+            recorder.Record(TestClusters.Healthy(), 130);
+        }
+
+        return recorder.LatestReport!;
+    }
+
     /// <summary>Returns the entries of the first description list with the given class, as "label: value (note)".</summary>
     private static IEnumerable<string> GetValues(string page, string cssClass) => Regex
         .Matches(
             Regex.Match(page, $"<dl class=\"{cssClass}\">.*?</dl>").Value,
-            "<dt>(.*?)</dt><dd[^>]*>(.*?)</dd>(?:<dd class=\"note\">(.*?)</dd>)?")
+            "<dt>(.*?)</dt> <dd[^>]*>(.*?)</dd>(?:<dd class=\"note\">(.*?)</dd>)?")
         .Select(m => $"{m.Groups[1]}: {m.Groups[2]}{(m.Groups[3].Success ? $" ({m.Groups[3]})" : "")}");
 
     private static string RenderPage(ClusterReport report, string configuration = "clusters: []") =>

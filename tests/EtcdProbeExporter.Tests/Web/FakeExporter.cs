@@ -28,6 +28,8 @@ internal sealed class FakeExporter : IExporterStatus
     /// <summary>The configurations of additional clusters.</summary>
     public List<ClusterConfiguration> OtherClusters { get; } = [];
 
+    public Action? OnGetClusterReports { get; init; }
+
     public int ReloadCount { get; private set; }
 
     public string Version => "1.2.3";
@@ -42,8 +44,11 @@ internal sealed class FakeExporter : IExporterStatus
 
     public ClusterProber? FindProber(string cluster) => null;
 
-    public IReadOnlyList<ClusterReport> GetClusterReports() =>
-        ExceptionToThrow is null ? [Report ?? TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;
+    public IReadOnlyList<ClusterReport> GetClusterReports()
+    {
+        OnGetClusterReports?.Invoke();
+        return ExceptionToThrow is null ? [Report ?? TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;
+    }
 
     /// <summary>Creates a fake exporter that probes the cluster's only endpoint.</summary>
     public static FakeExporter ForCluster(ClusterConfiguration cluster)

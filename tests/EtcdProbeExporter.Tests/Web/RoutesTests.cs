@@ -126,8 +126,19 @@ public sealed class RoutesTests : IAsyncDisposable
         compressed.Content.Headers.ContentEncoding.Should().Equal("gzip");
         var length = (await plain.Content.ReadAsByteArrayAsync()).Length;
         (await compressed.Content.ReadAsByteArrayAsync()).Length.Should().BeLessThan(length / 2);
-        head.Content.Headers.ContentLength.Should().Be(length);
+        head.Content.Headers.ContentType.Should().Be(plain.Content.Headers.ContentType);
         (await head.Content.ReadAsByteArrayAsync()).Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task Status_page_of_an_unknown_cluster_names_it_as_text_and_links_to_the_known_clusters()
+    {
+        using var response = await SendAsync("GET", "/?cluster=%3Cb%3Eprd");
+
+        response.StatusCode.Should().Be(HttpStatusCode.NotFound);
+        response.Content.Headers.ContentType!.MediaType.Should().Be("text/html");
+        (await response.Content.ReadAsStringAsync()).Should().Contain("<title>Cluster not found").And.Contain("&lt;b&gt;prd")
+            .And.Contain("<a href=\"?cluster=prod\">prod</a>");
     }
 
     [Theory]

@@ -31,19 +31,8 @@ internal sealed class StatusDocument
 
     public override string ToString() => JsonSerializer.Serialize(this, RelaxedJsonContext.StatusDocument);
 
-    /// <summary>
-    /// Serializes the document without keeping the output. Its properties are computed on demand, so this throws what
-    /// <see cref="WriteAsync"/> would throw partway through a response.
-    /// </summary>
-    public StatusDocument EnsureSerializable()
-    {
-        JsonSerializer.Serialize(Stream.Null, this, RelaxedJsonContext.StatusDocument);
-        return this;
-    }
-
     /// <summary>Streams the document, which can reach a megabyte for a large fleet.</summary>
-    public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
-        JsonSerializer.SerializeAsync(output, this, RelaxedJsonContext.StatusDocument, cancellationToken);
+    public void Write(Stream output) => JsonSerializer.Serialize(output, this, RelaxedJsonContext.StatusDocument);
 }
 
 [Description("A blocking issue or an advisory for an upgrade.")]

@@ -129,7 +129,7 @@ public sealed class StepPolicyTests
     private static async Task<Dictionary<string, string>> RenderAsync(ClusterReport report, Alert alert)
     {
         using var json = new MemoryStream();
-        await new StatusDocument([report], _ => null).WriteAsync(json, default);
+        new StatusDocument([report], _ => null).Write(json);
         return new Dictionary<string, string>
         {
             ["status page"] = new StatusPageRenderer("1", "/metrics").Render([report], null, "")!,
