@@ -38,11 +38,14 @@ done
 if [ "$all" = true ]; then
   installed+=(g++:gcc git:git faketime:faketime)
   unpacked+=(haproxy:haproxy)
-  command -v google-chrome >/dev/null || unpacked+=(chromium:chromium)
   optional+=(etcd-3.5-root prometheus-new victoria-metrics kubernetes)
   for tool in etcd-3.4 etcd-3.6 etcd-3.7 kine; do
     is_provided "$tool" || optional+=("$tool")
   done
+fi
+# The quick run skips the browser tests if there is no browser, but CI must not skip a test.
+if [ "$all" = true ] || [ "${CI:-}" = true ]; then
+  command -v google-chrome >/dev/null || unpacked+=(chromium:chromium)
 fi
 
 allow_skipping() {
