@@ -13,7 +13,8 @@ internal sealed class ClusterIdentity
     private readonly List<string> _endpoints = [];
     // The last reported ID is kept while an endpoint is unresponsive.
     private readonly Dictionary<string, ulong> _reportedIds = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _confirmedEndpoints = new(StringComparer.Ordinal); // Endpoints that have reported the settled ID.
+    // The endpoints that have reported the settled ID, and those that were configured after it was settled.
+    private readonly HashSet<string> _voters = new(StringComparer.Ordinal);
     private bool _isSettled;
     private ulong? _id;
 
@@ -50,10 +51,18 @@ internal sealed class ClusterIdentity
         }
     }
 
-    public void Add(string endpoint)
+    /// <param name="isConfigured">
+    /// An address that a reload adds gets a vote, so that a lost member that is still listed cannot outvote its restored successors.
+    /// </param>
+    public void Add(string endpoint, bool isConfigured = false)
     {
         lock (_lock)
         {
+            if (isConfigured && _isSettled && !_endpoints.Contains(endpoint))
+            {
+                _voters.Add(endpoint);
+            }
+
             _endpoints.Add(endpoint);
         }
     }
@@ -68,7 +77,7 @@ internal sealed class ClusterIdentity
                 if (!_endpoints.Contains(endpoint))
                 {
                     _reportedIds.Remove(endpoint);
-                    _confirmedEndpoints.Remove(endpoint);
+                    _voters.Remove(endpoint);
                 }
             }
 
@@ -117,9 +126,10 @@ internal sealed class ClusterIdentity
 
     private void UpdateSettledId()
     {
-        _confirmedEndpoints.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == _id));
-        var changedGroup = _confirmedEndpoints.Where(e => _reportedIds[e] != _id).GroupBy(e => _reportedIds[e]).MaxBy(g => g.Count());
-        if (changedGroup is not null && changedGroup.Count() > _confirmedEndpoints.Count / 2)
+        _voters.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == _id));
+        var votes = _voters.Where(_reportedIds.ContainsKey).Select(e => _reportedIds[e]).ToList();
+        var changedGroup = votes.Where(id => id != _id).GroupBy(id => id).MaxBy(g => g.Count());
+        if (changedGroup is not null && changedGroup.Count() > votes.Count / 2)
         {
             SetId(changedGroup.Key, isSettled: true);
         }
@@ -129,7 +139,7 @@ internal sealed class ClusterIdentity
     {
         _id = id;
         _isSettled = isSettled;
-        _confirmedEndpoints.Clear();
-        _confirmedEndpoints.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == id));
+        _voters.Clear();
+        _voters.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == id));
     }
 }

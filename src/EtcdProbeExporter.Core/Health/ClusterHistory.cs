@@ -149,7 +149,7 @@ internal sealed class ClusterHistory(ClusterIdentity identity)
             ForgetOldLog();
         }
 
-        var restore = _emptyRestarts.Update(view, _lastResponses.Responses.Values) ?? consistency.Restore;
+        var restore = _emptyRestarts.Update(view, _lastResponses.Responses.Values, now) ?? consistency.Restore;
         RecordRestore(restore, probes.TakenAtUtc);
         RecordViolations(consistency, probes.TakenAtUtc, now);
 

@@ -235,7 +235,7 @@ internal sealed class ClusterProber : IDisposable
     {
         var operations = EndpointProber.GetOperations(Cluster.Probe, _optionalProbes);
         _observer.OnProbeEvent(address, new ProbeEvent.ProbingStarted(operations, address));
-        Cluster.Identity.Add(address.Authority);
+        Cluster.Identity.Add(address.Authority, isConfigured: source == EndpointSource.Configured);
         Cluster.MemberMetrics.Register(address.Label);
         var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, Cluster, Writes, _observer);
         var prober = new EndpointProber(endpoint, source, _optionalProbes);

@@ -39,7 +39,10 @@ internal sealed class ClusterReporter : IDisposable
         _incidentStore = incidentStore;
         _instruments = new ClusterInstruments(metrics, context.Configuration, isStandby: predecessor is not null);
         Handover = new ClusterHandover(predecessor, context.Time, _instruments.Activate, StopMonitorAsync);
-        _service = new ClusterMetricsService(context, _instruments, FeatureProbes.All, predecessor?._service);
+
+        // A predecessor on standby has never been in effect, and may have had a wrong address.
+        var active = predecessor?.Handover.Predecessor ?? predecessor;
+        _service = new ClusterMetricsService(context, _instruments, FeatureProbes.All, active?._service);
         _initialState = Monitor.Latest;
         _latest = predecessor?._latest ?? Report(_initialState); // A successor publishes nothing yet, because the reload can still fail.
         Monitor.ProbeEventReceived += OnProbeEvent;

@@ -54,6 +54,15 @@ internal static class ClusterRestore
         }
     }
 
+    /// <summary>Restarts one member without its data, as a cluster of its own.</summary>
+    public static async Task RestartAloneAsync(EtcdCluster etcd, EtcdMember member)
+    {
+        await member.KillAsync();
+        Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
+        member.ExtraArguments = ["--initial-cluster", $"{member.Name}={etcd.GetNode(member).PeerUrl}"];
+        member.Start();
+    }
+
     /// <summary>Stops all members and restores their data directories. See <see cref="RestoreAsync"/> for the parameters.</summary>
     public static Task RestoreDataAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0) =>
         RestoreDataAsync(etcd, snapshot, _ => revisionBump);

@@ -90,12 +90,17 @@ public sealed class StartStepTests
         var other = etcd.Members.First(member => member != stray);
         await etcd.RemoveFromMemberListAsync(stray, other);
         await running.EventuallyAsync(s => s.ClusterMetric("members", ("role", "voter")) == 2, "the removal is seen");
-        await StartAsOwnClusterAsync(etcd, stray);
+        await ClusterRestore.RestartAloneAsync(etcd, stray);
         await running.EventuallyAsync(s => s.State(stray) == "foreign", "the endpoint is in another cluster");
         await stray.KillAsync();
 
         await using var restarted = await ExporterProcess.StartAsync(etcd);
-        string[] steps = [await WaitForStepAsync(running, stray), await WaitForStepAsync(restarted, stray), await CheckAsync(etcd, stray)];
+        await using var onItsNode = await ExporterProcess.StartAsync(["--endpoints", stray.Endpoint, "--probe.interval", "1s"]);
+        string[] steps =
+        [
+            await WaitForStepAsync(running, stray), await WaitForStepAsync(restarted, stray), await WaitForStepAsync(onItsNode, stray),
+            await CheckAsync(etcd, stray),
+        ];
 
         steps[0].Should().StartWith($"Keep member {stray.Name} stopped").And.Contain("another cluster ID");
         await FollowAsync(steps, etcd, stray, MustStayStopped);
@@ -146,7 +151,7 @@ public sealed class StartStepTests
         await using var file = new ConfigurationFile(FormatConfiguration(stray.Endpoint, "3s", discovers: true));
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
         await exporter.EventuallyAsync(s => s.ClusterMetric("members_healthy") == 3, "all members are probed");
-        await StartAsOwnClusterAsync(etcd, stray);
+        await ClusterRestore.RestartAloneAsync(etcd, stray);
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == $"look {stray.Name} split_off", "the stray member is named");
         var loggedLeaders = Regex.Count(exporter.Log, "leader changed");
 
@@ -239,13 +244,5 @@ public sealed class StartStepTests
         }
 
         await Task.WhenAll(etcd.Members.Take(2).Select(member => etcd.WaitForEtcdctlAsync(["get", Key], member)));
-    }
-
-    private static async Task StartAsOwnClusterAsync(EtcdCluster etcd, EtcdMember member)
-    {
-        await member.KillAsync();
-        Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
-        member.ExtraArguments = ["--initial-cluster", $"{member.Name}={etcd.GetNode(member).PeerUrl}"];
-        member.Start();
     }
 }

@@ -96,6 +96,25 @@ public sealed class RollbackTests(ITestOutputHelper output)
         restored.ClusterMetric("rollbacks_total").Should().Be(0);
     }
 
+    [EtcdTheory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public async Task Exporter_of_one_member_counts_a_rollback_only_if_the_whole_cluster_returns_empty(bool isWholeCluster, int rollbacks)
+    {
+        await using var etcd = await StartWithDataAsync(members: 3);
+        var local = etcd.Members[0];
+        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", local.Endpoint, "--probe.interval", "1s"]);
+
+        await (isWholeCluster ? ClusterRestore.RestartEmptyAsync(etcd, hasNewToken: true) : ClusterRestore.RestartAloneAsync(etcd, local));
+
+        await exporter.WaitForLogAsync("cluster ID changed");
+        var changed = await exporter.EventuallyAsync(
+            s => s.ClusterMetric("members", ("role", "voter")) == (isWholeCluster ? 3 : 1) && s.ClusterMetric("rollbacks_total") >= rollbacks,
+            "the new member list has been evaluated");
+        var later = await exporter.EventuallyAsync(s => s.Attempts(local, "get") >= changed.Attempts(local, "get") + 3, "reads continue");
+        later.ClusterMetric("rollbacks_total").Should().Be(rollbacks);
+    }
+
     [EtcdFact]
     public async Task Reload_that_points_the_name_at_a_new_cluster_is_no_rollback()
     {

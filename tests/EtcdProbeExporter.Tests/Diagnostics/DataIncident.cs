@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics;
 /// <item><c>h</c> has the original data. <c>l</c> is the same without a leader.</item>
 /// <item><c>e</c> was started empty and has the same IDs. <c>n</c> is the same with new IDs.</item>
 /// <item><c>r</c> was restored with new IDs, and <c>u</c> is the same on etcd 3.5, which lists no name until a member starts.</item>
-/// <item><c>s</c> is a separate cluster of its own.</item>
+/// <item><c>s</c> is a separate cluster of its own, and <c>o</c> is another cluster that has been running and has keys.</item>
 /// <item><c>-</c> refuses connections, and <c>?</c> does not respond.</item>
 /// </list>
 /// </summary>
@@ -30,7 +30,7 @@ internal sealed class DataIncident
     private ClusterEvaluator _evaluator = new(TimeSpan.FromSeconds(3));
     private int _second = 10;
 
-    public DataIncident() => Enumerable.Range(1, 3).ToList().ForEach(number => _identity.Add($"m{number}"));
+    public DataIncident(int endpoints = 3) => Enumerable.Range(1, endpoints).ToList().ForEach(number => _identity.Add($"m{number}"));
 
     private DateTimeOffset Now => TestClusters.Now.AddSeconds(_second);
 
@@ -53,7 +53,7 @@ internal sealed class DataIncident
     private Diagnosis Next(string step)
     {
         var now = At(++_second);
-        _servedInNewLog.UnionWith(Enumerable.Range(1, 3).Where(number => "enru".Contains(step[number - 1], StringComparison.Ordinal)));
+        _servedInNewLog.UnionWith(Enumerable.Range(1, step.Length).Where(number => "enruo".Contains(step[number - 1], StringComparison.Ordinal)));
         List<EndpointSnapshot> endpoints = [.. step.Select((condition, index) => CreateEndpoint(condition, index + 1))];
         var isWritable = endpoints.Exists(endpoint => endpoint.Status is { HasLeader: true } status && status.ClusterId == _identity.Id);
         var probes = TestClusters.CreateSnapshot(endpoints, isWritable, isWritable ? null : FailureReason.Timeout);
@@ -78,6 +78,7 @@ internal sealed class DataIncident
             Kind = EndpointKind.Member,
             LastMemberId = status.MemberId,
             Members = members,
+            MemberListReceivedAt = At(_second - 0.4),
             Sample = endpoint.Sample! with { SentAt = At(_second - 0.5), ReceivedAt = At(_second - 0.4) },
             Operations = [.. endpoint.Operations.Select(operation => operation with { LastSuccessAtUtc = Now.AddSeconds(-0.4) })],
         };
@@ -97,6 +98,7 @@ internal sealed class DataIncident
             'n' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 1, cluster: NewClusterId), newIds),
             'r' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 13, cluster: NewClusterId), newIds),
             'u' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 13, cluster: NewClusterId), unnamed),
+            'o' => (TestMembers.Status(id + 10, 11, commit: 110, revision: 102, cluster: NewClusterId), newIds),
             's' => (TestMembers.Status(99, 99, commit: 4, revision: 1, cluster: StrayClusterId), [original[(int)id - 1] with { Id = 99 }]),
             _ => throw new ArgumentOutOfRangeException(nameof(condition)),
         };

@@ -114,7 +114,24 @@ public sealed class ClusterIdentityTests
         _identity.Id.Should().Be(2);
     }
 
-    private void Add(params string[] endpoints) => endpoints.ToList().ForEach(_identity.Add);
+    [Theory]
+    [InlineData(true, 2)]
+    [InlineData(false, 1)]
+    public void Addresses_that_a_reload_adds_outvote_a_lost_member_and_discovered_ones_do_not(bool areConfigured, ulong id)
+    {
+        Add("a", "b", "c");
+        RecordAll(1, "a", "b", "c");
+        _identity.Add("d", areConfigured);
+        _identity.Add("e", areConfigured);
+        RecordAll(2, "d", "e");
+        _identity.Id.Should().Be(1);
+
+        _identity.Remove("a", "b");
+
+        _identity.Id.Should().Be(id);
+    }
+
+    private void Add(params string[] endpoints) => endpoints.ToList().ForEach(endpoint => _identity.Add(endpoint));
 
     private void RecordAll(ulong id, params string[] endpoints) => endpoints.ToList().ForEach(e => _identity.Record(e, id));
 }

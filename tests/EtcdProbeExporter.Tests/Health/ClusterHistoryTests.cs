@@ -14,8 +14,12 @@ public sealed class ClusterHistoryTests
     [InlineData("h-- hnn hnn", 0)]
     [InlineData("hhh hhs hhs", 0)]
     [InlineData("nnn --- hhh", 0)]
+    [InlineData("hhh ooo ooo", 0)]
+    [InlineData("hhh --- ooo", 1)]
+    [InlineData("h - s s s", 0)]
+    [InlineData("h - n n n", 1)]
     public void New_cluster_ID_is_a_rollback_only_if_the_same_addresses_return_empty(string steps, int rollbacks) =>
-        new DataIncident().Run(steps).State.RollbackCount.Should().Be(rollbacks);
+        new DataIncident(endpoints: steps.IndexOf(' ', StringComparison.Ordinal)).Run(steps).State.RollbackCount.Should().Be(rollbacks);
 
     [Theory]
     [InlineData("hhh hh- --- ee- ee- ee- eee eee ee-")]

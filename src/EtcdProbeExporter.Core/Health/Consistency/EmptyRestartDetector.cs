@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 
@@ -5,47 +6,84 @@ namespace EtcdProbeExporter.Health.Consistency;
 
 /// <summary>
 /// Detects a cluster that returns without its data and with a new cluster ID, as a container does that gets another peer address and no
-/// volume. A restore with a new token changes the ID too, but has the snapshot's revisions. This class is not thread-safe.
+/// volume. The ID also changes in these cases, which are no rollback. This class is not thread-safe.
+/// <list type="bullet">
+/// <item>A restore with a new token has more revisions than its new raft log explains.</item>
+/// <item>A cutover to another running cluster has no downtime, and that cluster is not empty.</item>
+/// <item>A member that starts as its own cluster is less than a quorum of the old one.</item>
+/// <item>If a wrong address was the first to respond, no address goes from one cluster to the other.</item>
+/// </list>
 /// </summary>
 internal sealed class EmptyRestartDetector
 {
     /// <summary>A restored cluster can deny Status for good. An empty one has no users, and so denies nothing.</summary>
     private const int MaxEvaluationsWithoutStatus = 10;
 
-    private (ulong ClusterId, ulong Term, long Revision)? _latest;
+    /// <summary>Allows for the probes' and the clients' first writes, if the restart fell between two probes.</summary>
+    private const int MaxRevisionWithoutDowntime = 50;
+
+    private Sample? _latest;
+    private Suspicion? _suspicion;
     private int _evaluationsWithoutStatus;
+    private bool _wasDown;
 
     /// <summary>Whether the cluster ID has changed, and no member has reported its status since.</summary>
     public bool NeedsStatusRefresh => _evaluationsWithoutStatus > 0;
 
-    /// <summary>Processes the view of one evaluation, and returns the rollback that it shows, or null.</summary>
-    public SnapshotRestore? Update(ClusterView view, IEnumerable<LastResponse> responses)
+    /// <summary>Processes the view of one evaluation, and returns the rollback that it confirms, or null.</summary>
+    public SnapshotRestore? Update(ClusterView view, IEnumerable<LastResponse> responses, Instant now)
     {
         if (view is not { MainClusterId: { } id, MaxTerm: { } term, MaxRevision: { } revision })
         {
+            _wasDown |= view.ClusterIds.Count == 0;
             return null;
         }
 
-        var before = _latest ?? (id, term, revision);
-        var hasNewId = before.ClusterId != id;
-        if (hasNewId && view.Members.Count == 0 && ++_evaluationsWithoutStatus < MaxEvaluationsWithoutStatus)
+        var current = new Sample(id, term, revision, view.QuorumSize ?? 1);
+        if (_latest is { } before && before.ClusterId != id)
         {
-            return null;
+            if (view.Members.Count == 0 && ++_evaluationsWithoutStatus < MaxEvaluationsWithoutStatus)
+            {
+                return null;
+            }
+
+            _suspicion = revision < before.Revision && IsEmpty(view) ? new Suspicion(before, current, now) : null;
         }
 
-        _latest = (id, term, revision);
+        _latest = current;
         _evaluationsWithoutStatus = 0;
-
-        // The ID also changes if a wrong address was the first to respond. No address then goes from one cluster to the other.
-        var isReplaced = hasNewId && responses.Any(response => response.ClusterId == id && response.FormerClusterId == before.ClusterId);
-        var change = new SnapshotRestore(before.Term, term, before.Revision, revision);
-        return isReplaced && change.IsRollback && view.Members.Any(member => HasStartedEmpty(member.Status, view)) ? change : null;
+        _wasDown = false;
+        return _suspicion is { } suspicion ? Confirm(suspicion, view, responses) : null;
     }
 
     /// <summary>
     /// A new raft log begins with an entry for each member, and each later entry creates at most one revision. A restore begins a new log
-    /// too, but keeps the revision (etcd etcdutl/snapshot/v3_snapshot.go, saveWALAndSnap).
+    /// too, but keeps the revision (measured on etcd 3.4 to 3.7).
     /// </summary>
     private static bool HasStartedEmpty(MemberStatus status, ClusterView view) =>
         status.Revision + (view.MemberList?.Count ?? 1) < (long)status.RaftIndex;
+
+    private bool IsEmpty(ClusterView view) =>
+        (_wasDown || view.MaxRevision <= MaxRevisionWithoutDowntime) && view.Members.Any(member => HasStartedEmpty(member.Status, view));
+
+    private SnapshotRestore? Confirm(Suspicion suspicion, ClusterView view, IEnumerable<LastResponse> responses)
+    {
+        var (before, after, since) = suspicion;
+        var movedCount = responses.Count(response => response.ClusterId == after.ClusterId && response.FormerClusterId == before.ClusterId);
+        var hasQuorumMoved = Math.Min(movedCount, view.Members.Count) >= before.QuorumSize;
+
+        // An exporter that probes fewer members needs the new cluster's member list, which can arrive after the status.
+        if (!hasQuorumMoved && !(view.MemberListReceivedAt > since))
+        {
+            return null;
+        }
+
+        _suspicion = null;
+        var isWholeCluster = hasQuorumMoved || (movedCount > 0 && view.Voters?.Count >= before.QuorumSize);
+        return isWholeCluster ? new SnapshotRestore(before.Term, after.Term, before.Revision, after.Revision) : null;
+    }
+
+    private readonly record struct Sample(ulong ClusterId, ulong Term, long Revision, int QuorumSize);
+
+    private sealed record Suspicion(Sample Before, Sample After, Instant Since);
 }
