@@ -452,7 +452,7 @@ groups:
       # The exporter has conclusive evidence, such as two cluster IDs, so this pages at once.
       - alert: EtcdSplitBrain
         expr: max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="confirmed"}) == 1
-        labels: { severity: critical, etcd_problem: outage }
+        labels: { severity: critical, etcd_problem: data }
         annotations:
           summary: etcd cluster has a confirmed split brain.
           description: >-
@@ -463,7 +463,7 @@ groups:
       # Pages at once, and for an hour, after a lost write or a stale read, for example.
       - alert: EtcdConsistencyViolation
         expr: sum by (etcd_cluster, kind) (rate(etcd_probe_consistency_violations_total[1h])) > 0
-        labels: { severity: critical, etcd_problem: outage }
+        labels: { severity: critical, etcd_problem: data }
         annotations:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
@@ -481,7 +481,7 @@ groups:
             or max by (etcd_cluster) (resets((min without (pod) (
               etcd_probe_cluster_revision unless on (etcd_cluster) etcd_probe_cluster_split_brain{state="confirmed"} == 1
             ))[1h:15s])) > 0
-        labels: { severity: critical, etcd_problem: outage }
+        labels: { severity: critical, etcd_problem: data }
         annotations:
           summary: etcd cluster went back to an earlier revision.
           description: >-
@@ -527,7 +527,7 @@ groups:
           max by (etcd_cluster) (
             max_over_time(etcd_probe_member_alarm{alarm="CORRUPT"}[6m]) or max_over_time(etcd_probe_endpoint_state{state="corrupt"}[6m])
           ) == 1
-        labels: { severity: critical, etcd_problem: outage }
+        labels: { severity: critical, etcd_problem: data }
         annotations:
           summary: etcd cluster has a CORRUPT alarm.
           description: >-
@@ -550,6 +550,18 @@ groups:
             Do now: Run etcd-probe-exporter check.
             If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdEndpointDown
+
+      # No alert on the probes covers a voting member that is not among the endpoints, and the failure tolerance is unknown.
+      - alert: EtcdMemberListMismatch
+        expr: max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch{kind="not_probed"}) > 0
+        for: 15m
+        labels: { severity: warning, etcd_problem: EtcdMemberListMismatch }
+        annotations:
+          summary: Some voting etcd members are not probed.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: the exporter does not probe {{ $value }} of the voting members, so they can fail unnoticed.
+            Do now: Add each member's own address to the exporter's endpoints, or turn on --discover. The status page names the members.
+          runbook_url: etcd-probe-exporter runbook EtcdMemberListMismatch
 
       # Every scrape of the exporter's job fails, so no probe alert can fire. The second line finds that job, which must have no other targets.
       - alert: EtcdClusterNotMonitored

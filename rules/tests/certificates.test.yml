@@ -133,7 +133,7 @@ tests:
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
+          - exp_labels: { severity: critical, etcd_problem: certificate, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
               description: "Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
@@ -187,7 +187,7 @@ tests:
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
+          - exp_labels: { severity: critical, etcd_problem: certificate, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
               description: "Cluster prod: the certificate or a CA on the client port of m-a expires in 2h 0m 0s. Do now: Renew it, as the runbook describes for your platform."

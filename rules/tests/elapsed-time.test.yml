@@ -12,7 +12,7 @@ tests:
       - eval_time: 10m
         alertname: EtcdCertificateExpiring
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: certificate, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
               description: "Cluster prod: the exporter's client certificate has expired. Do now: Renew it, as the runbook describes for your platform."

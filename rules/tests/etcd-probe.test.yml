@@ -305,7 +305,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdSplitBrain
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a confirmed split brain."
               description: "Cluster prod has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything."
@@ -493,7 +493,7 @@ tests:
       - eval_time: 5m45s
         alertname: EtcdConsistencyViolation
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, kind: lost_write }
+          - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod, kind: lost_write }
             exp_annotations:
               summary: "etcd cluster violated a consistency guarantee."
               description: "Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
@@ -518,7 +518,7 @@ tests:
       - eval_time: 5m45s
         alertname: EtcdDataRolledBack
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster went back to an earlier revision."
               description: "Cluster prod went back to an earlier revision in the last hour, and may have lost data. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
@@ -661,7 +661,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmCorrupt
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: 1f }
+          - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
               description: "Cluster prod has a CORRUPT alarm on member 1f and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
@@ -686,7 +686,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmCorrupt
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
               description: "Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."

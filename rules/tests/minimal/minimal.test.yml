@@ -225,3 +225,21 @@ tests:
         expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdClusterWritesFailing",alertstate="firing"})'
         exp_samples:
           - { labels: '{etcd_cluster="expired"}', value: 1 }
+  - name: 'EtcdMemberListMismatch warns after 15 minutes, and only while a voting member is not probed'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="local-only",kind="not_probed"}', values: '2x19 0x5' }
+      - { series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="replacement",kind="not_probed"}', values: '1x9 0x15' }
+      - { series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="learner",kind="not_probed"}', values: '0x25' }
+      - { series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="learner",kind="learner_not_probed"}', values: '1x25' }
+    promql_expr_test:
+      - eval_time: 14m45s
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdMemberListMismatch",alertstate="firing"})'
+        exp_samples: []
+      - eval_time: 15m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdMemberListMismatch",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="local-only"}', value: 1 }
+      - eval_time: 20m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdMemberListMismatch",alertstate="firing"})'
+        exp_samples: []

@@ -14,7 +14,11 @@ public sealed class PageGroupingTests
     private static readonly string[] Slowness =
         ["EtcdWalFsyncSlow", "EtcdWalFsyncStalled", "EtcdBackendCommitSlow", "EtcdWriteLatencyBudgetBurn"];
 
-    private static readonly string[] RunningOut = ["EtcdCertificateExpiring", "EtcdDatabaseFillingUp", "EtcdDiskSpaceLow"];
+    private static readonly string[] RunningOut = ["EtcdDatabaseFillingUp", "EtcdDiskSpaceLow"];
+
+    private static readonly string[] Certificate = ["EtcdCertificateExpiring"];
+
+    private static readonly string[] Data = ["EtcdSplitBrain", "EtcdConsistencyViolation", "EtcdDataRolledBack", "EtcdAlarmCorrupt"];
 
     private static readonly string[] Others =
     [
@@ -27,9 +31,10 @@ public sealed class PageGroupingTests
     private static readonly string[] Pages =
         [.. RuleFiles.Alerts.Where(rule => rule.Labels["severity"] == "critical").Select(rule => rule.Alert).Distinct()];
 
-    private static readonly string[] Outages = [.. Pages.Except([.. Slowness, .. RunningOut, .. Others, .. Exporter])];
+    private static readonly string[] Outages =
+        [.. Pages.Except([.. Slowness, .. Certificate, .. RunningOut, .. Others, .. Exporter, .. Data])];
 
-    private static readonly string[][] Groups = [Exporter, Slowness, RunningOut, Others, Outages];
+    private static readonly string[][] Groups = [Exporter, Slowness, Certificate, RunningOut, Others, Outages, Data];
 
     /// <summary>While any alert of the first group has an open page, each alert of the second must ring.</summary>
     private static readonly (string[] Open, string[] Later)[] Pairs =
@@ -38,6 +43,8 @@ public sealed class PageGroupingTests
         (Slowness, Outages), (Slowness, Others),
         (RunningOut, Outages), (RunningOut, Others),
         (Others, Outages),
+        (Certificate, RunningOut),
+        (Outages, Data), (Data, Outages),
     ];
 
     private static readonly string[] SlowDiskWarnings =
@@ -83,7 +90,9 @@ public sealed class PageGroupingTests
     {
         var release = EarlierRelease.All.Single(one => one.Version == "1.8.0");
 
-        await AssertGroupsAsync(FindRoutes(release.ReadFile(file)), [Slowness, RunningOut, [.. Others, .. Exporter], Outages]);
+        await AssertGroupsAsync(
+            FindRoutes(release.ReadFile(file)),
+            [Slowness, [.. Certificate, .. RunningOut], [.. Others, .. Exporter], [.. Outages, .. Data]]);
     }
 
     [Fact]
@@ -112,6 +121,21 @@ public sealed class PageGroupingTests
             .And.AllSatisfy(pair => Groups.Single(names => names.Contains(pair.Target)).Should().Contain(pair.Source));
 
         static IEnumerable<string> GetNames(JsonNode matchers) => Regex.Matches($"{matchers}", @"Etcd\w+").Select(name => name.Value);
+    }
+
+    [ToolFact("prometheus-alertmanager")]
+    public async Task No_page_inhibits_a_page_about_lost_or_damaged_data()
+    {
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(AcceleratedRules.CreateAlertmanagerConfig(receiver.Url));
+
+        await PostAsync(alertmanager, [.. Pages.Except(Data)], "critical");
+        await PostAsync(alertmanager, Data, "critical");
+
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(Data.All(name => receiver.GetFiring("pager").Any(alert => alert.Name == name))),
+            Condition.Deadline,
+            "all pages about data arrive");
     }
 
     [ToolFact("prometheus-alertmanager")]

@@ -76,7 +76,9 @@ public sealed class MinimalRulesTests
     [InlineData(nameof(Situation.Rollback), "a rollback")]
     public void Step_that_a_situation_forbids_names_that_situation(string situation, string phrase)
     {
-        var forbidden = AlertCatalog.All.Where(alert => Enum.Parse<Situation>(situation).Forbids(alert.Action)).Select(alert => alert.Name);
+        // In minimal.yml, EtcdMemberListMismatch covers only members that are not probed, and its step changes only the exporter.
+        var forbidden = AlertCatalog.All.Where(alert => Enum.Parse<Situation>(situation).Forbids(alert.Action)).Select(alert => alert.Name)
+            .Except(["EtcdMemberListMismatch"]);
 
         Minimal.Where(rule => forbidden.Contains(rule.Alert)).Should().NotBeEmpty()
             .And.AllSatisfy(rule => rule.Annotations["description"].Should().Match($"*Do now: *another alert reports *{phrase}*"));

@@ -4,9 +4,16 @@ namespace EtcdProbeExporter.Tests.Alerting;
 public sealed class ProblemLabelTests
 {
     [Fact]
-    public void Every_page_belongs_to_one_of_five_groups() =>
+    public void Every_page_belongs_to_one_of_seven_groups() =>
         GetAlerts("critical").Select(rule => rule.Labels.GetValueOrDefault("etcd_problem")).Distinct()
-            .Should().BeEquivalentTo("outage", "slowness", "resources", "member", "exporter");
+            .Should().BeEquivalentTo("outage", "data", "slowness", "resources", "certificate", "member", "exporter");
+
+    [Theory]
+    [InlineData("data", "EtcdSplitBrain", "EtcdConsistencyViolation", "EtcdDataRolledBack", "EtcdAlarmCorrupt")]
+    [InlineData("certificate", "EtcdCertificateExpiring")]
+    public void Group_has_exactly_these_pages_in_both_rule_sets(string group, params string[] alerts) =>
+        GetAlerts("critical").Should().AllSatisfy(
+            rule => (rule.Labels["etcd_problem"] == group).Should().Be(alerts.Contains(rule.Alert), rule.Alert));
 
     [Fact]
     public void Every_warning_shares_the_ticket_of_a_slow_disk_or_a_dead_member_or_has_its_own() => GetAlerts("warning")

@@ -414,7 +414,7 @@ groups:
           max by (${cluster_labels}) (etcd_probe_cluster_split_brain{${probe_selector},state="confirmed"}) == 1
         labels:
           severity: critical
-          etcd_problem: outage
+          etcd_problem: data
         annotations:
           summary: etcd cluster has a confirmed split brain.
           description: >-
@@ -433,7 +433,7 @@ groups:
           sum by (${cluster_labels, kind}) (rate(etcd_probe_consistency_violations_total{${probe_selector}}[1h])) > 0
         labels:
           severity: critical
-          etcd_problem: outage
+          etcd_problem: data
         annotations:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
@@ -453,7 +453,7 @@ groups:
           ${rollbacks}
         labels:
           severity: critical
-          etcd_problem: outage
+          etcd_problem: data
         annotations:
           summary: etcd cluster went back to an earlier revision.
           description: >-
@@ -504,7 +504,7 @@ groups:
             or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="corrupt"} == 1)
         labels:
           severity: critical
-          etcd_problem: outage
+          etcd_problem: data
         annotations:
           summary: etcd cluster has a CORRUPT alarm.
           description: >-
@@ -1304,7 +1304,7 @@ groups:
         for: 5m
         labels:
           severity: critical
-          etcd_problem: resources
+          etcd_problem: certificate
         annotations:
           summary: etcd or exporter TLS certificate is about to expire.
           description: >-
