@@ -514,7 +514,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
-      etcd_problem: outage
+      etcd_problem: data
     annotations:
       summary: etcd cluster has a confirmed split brain.
       description: >-
@@ -544,7 +544,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
-      etcd_problem: outage
+      etcd_problem: data
     annotations:
       summary: etcd cluster violated a consistency guarantee.
       description: >-
@@ -579,7 +579,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
-      etcd_problem: outage
+      etcd_problem: data
     annotations:
       summary: etcd cluster went back to an earlier revision.
       description: >-
@@ -651,7 +651,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
-      etcd_problem: outage
+      etcd_problem: data
     annotations:
       summary: etcd cluster has a CORRUPT alarm.
       description: >-
@@ -1684,7 +1684,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
-      etcd_problem: resources
+      etcd_problem: certificate
     annotations:
       summary: etcd or exporter TLS certificate is about to expire.
       description: >-

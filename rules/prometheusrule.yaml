@@ -865,7 +865,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
       annotations:
         summary: etcd cluster has a confirmed split brain.
         description: >-
@@ -895,7 +895,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
       annotations:
         summary: etcd cluster violated a consistency guarantee.
         description: >-
@@ -930,7 +930,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
       annotations:
         summary: etcd cluster went back to an earlier revision.
         description: >-
@@ -1002,7 +1002,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
       annotations:
         summary: etcd cluster has a CORRUPT alarm.
         description: >-
@@ -2035,7 +2035,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: resources
+        etcd_problem: certificate
       annotations:
         summary: etcd or exporter TLS certificate is about to expire.
         description: >-

@@ -871,7 +871,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
         namespace: kube-system
       annotations:
         summary: etcd cluster has a confirmed split brain.
@@ -902,7 +902,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
         namespace: kube-system
       annotations:
         summary: etcd cluster violated a consistency guarantee.
@@ -938,7 +938,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
         namespace: kube-system
       annotations:
         summary: etcd cluster went back to an earlier revision.
@@ -1012,7 +1012,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: outage
+        etcd_problem: data
         namespace: kube-system
       annotations:
         summary: etcd cluster has a CORRUPT alarm.
@@ -2075,7 +2075,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
-        etcd_problem: resources
+        etcd_problem: certificate
         namespace: kube-system
       annotations:
         summary: etcd or exporter TLS certificate is about to expire.
