@@ -15,9 +15,9 @@ namespace EtcdProbeExporter.Monitoring;
 /// coincide with a compaction or with a member that is catching up.
 /// </summary>
 /// <remarks>
-/// HashKV scans the whole keyspace, so comparisons never overlap. Each CORRUPT alarm causes one comparison, and at most one more for each
-/// member that starts to respond and is not covered by the result. Otherwise, comparisons are repeated only if
-/// <c>probe.hash_check_interval</c> is set.
+/// HashKV scans the whole keyspace, so comparisons never overlap. Each CORRUPT alarm causes one comparison, which is repeated with
+/// backoff until it has a result. Each member that starts to respond and is not covered by the result causes at most one more. Otherwise,
+/// comparisons are repeated only if <c>probe.hash_check_interval</c> is set.
 /// </remarks>
 /// <param name="getRevision">
 /// Returns a revision that every member has reached, because a future revision cannot be hashed. It returns null if none is known.
@@ -38,6 +38,9 @@ internal sealed class HashProbe(
     /// </summary>
     public static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(15);
 
+    /// <summary>The longest pause before a comparison without a result is repeated. The pause doubles from the recheck interval.</summary>
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(4);
+
     private readonly HashSet<ulong> _respondingSinceReservation = []; // The members that have responded without interruption.
     private readonly HashSet<ulong> _retriedMembers = []; // The members that have caused an extra comparison during this alarm.
     private SemaphoreSlim _scanLock = new(1, 1);
@@ -45,6 +48,7 @@ internal sealed class HashProbe(
     private volatile int _alarmEpoch; // Incremented when a CORRUPT alarm is raised or cleared, so it is odd during an alarm.
     private volatile bool _isRefreshPending;
     private int _reservedEpoch;
+    private TimeSpan _retryDelay = RecheckInterval;
     private long _lastScanEndedAt; // A timestamp.
 
     private IEnumerable<EndpointAddress> Addresses => prober.Endpoints.Select(e => e.Endpoint.Address);
@@ -52,9 +56,6 @@ internal sealed class HashProbe(
     private bool IsPeriodic => cluster.Probe.HashCheckInterval > TimeSpan.Zero;
 
     private bool IsAlarmActive => int.IsOddInteger(_alarmEpoch);
-
-    private bool HasRecheckIntervalElapsed =>
-        _scanLock.CurrentCount > 0 && cluster.Time.GetElapsedTime(Interlocked.Read(ref _lastScanEndedAt)) >= RecheckInterval;
 
     /// <summary>
     /// Keeps the scans of two probes from overlapping while both run during a reload. An active alarm and its comparison are carried over
@@ -96,6 +97,7 @@ internal sealed class HashProbe(
         {
             _alarmEpoch++;
             _retriedMembers.Clear();
+            _retryDelay = RecheckInterval;
         }
 
         if (isAlarmActive)
@@ -110,7 +112,8 @@ internal sealed class HashProbe(
     public bool TryReserveComparison(ClusterState state)
     {
         var isNewAlarm = IsAlarmActive && _reservedEpoch != _alarmEpoch;
-        if (_isRefreshPending || state.View.MinRevision is null || !(isNewAlarm || IsRecheckDue(state) || TryReserveRetry(state)))
+        if (_isRefreshPending || state.View.MinRevision is null
+            || !(isNewAlarm || IsRecheckDue(state) || TryReserveRetry(state) || TryReserveAfterFailure(state)))
         {
             return false;
         }
@@ -170,8 +173,26 @@ internal sealed class HashProbe(
     private static IEnumerable<ulong> GetRespondingVoters(ClusterState state) =>
         state.View.Voters?.Where(v => v.IsResponding).Select(v => v.Member.Id) ?? [];
 
+    private bool HasBeenIdleFor(TimeSpan duration) =>
+        _scanLock.CurrentCount > 0 && cluster.Time.GetElapsedTime(Interlocked.Read(ref _lastScanEndedAt)) >= duration;
+
+    /// <summary>
+    /// Returns whether to repeat an alarm's comparison because it had no result, as happens while the members compact. A result needs two
+    /// members.
+    /// </summary>
+    private bool TryReserveAfterFailure(ClusterState state)
+    {
+        if (!IsAlarmActive || _latest?.AlarmEpoch == _alarmEpoch || GetRespondingVoters(state).Count() < 2 || !HasBeenIdleFor(_retryDelay))
+        {
+            return false;
+        }
+
+        _retryDelay = (2 * _retryDelay).AtMost(MaxRetryDelay);
+        return true;
+    }
+
     private bool IsRecheckDue(ClusterState state) =>
-        IsPeriodic && (IsAlarmActive || state.HashComparison is { AllMatch: false }) && HasRecheckIntervalElapsed;
+        IsPeriodic && (IsAlarmActive || state.HashComparison is { AllMatch: false }) && HasBeenIdleFor(RecheckInterval);
 
     /// <summary>
     /// Returns whether a member has started to respond that the current result does not cover, such as a replacement. Each member counts
@@ -179,7 +200,7 @@ internal sealed class HashProbe(
     /// </summary>
     private bool TryReserveRetry(ClusterState state)
     {
-        if (!IsAlarmActive || !HasRecheckIntervalElapsed)
+        if (!IsAlarmActive || !HasBeenIdleFor(RecheckInterval))
         {
             return false;
         }

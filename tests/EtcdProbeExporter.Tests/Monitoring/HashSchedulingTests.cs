@@ -17,6 +17,8 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
     private readonly List<FakeEtcdMember> _members = [];
     private ClusterProber? _prober;
     private Action? _beforeConfirmation;
+    private long? _revision = 40;
+    private int _comparisons;
 
     public async Task InitializeAsync()
     {
@@ -42,6 +44,28 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
         (await EvaluateAsync(probe, EndpointState.Healthy)).Should().BeNull("no later comparison could clear the mismatch");
         await EvaluateAsync(probe, EndpointState.Corrupt);
         _members[0].CountRequests("HashKV").Should().Be(4);
+    }
+
+    [Fact]
+    public async Task Comparison_without_a_result_is_repeated_with_backoff_until_it_has_one()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        _revision = null;
+        (await EvaluateAsync(probe, EndpointState.Corrupt)).Should().BeNull();
+        for (var i = 0; i < 63; i++)
+        {
+            await EvaluateAsync(probe, EndpointState.Corrupt);
+        }
+
+        _comparisons.Should().Be(1 + 7, "the pauses are 15s, 30s, 1m, 2m and then 4m");
+        _revision = 40;
+        for (var i = 0; i < 64; i++)
+        {
+            await EvaluateAsync(probe, EndpointState.Corrupt);
+        }
+
+        probe.Update(CreateState(EndpointState.Corrupt))!.AllMatch.Should().BeTrue();
+        _members[0].CountRequests("HashKV").Should().Be(1);
     }
 
     [Fact]
@@ -226,7 +250,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
 
         // The connections get a clock that never advances. To them, a jump just after a response can look like a blocked write.
         _prober = new ClusterProber(TestDependencies.CreateClusterContext(cluster, new ManualTimeProvider()), DelegateObserver.None);
-        return new HashProbe(context, _prober, () => 40, _ => { });
+        return new HashProbe(context, _prober, () => _revision, _ => { });
     }
 
     private Task<HashComparisonResult?> EvaluateAsync(HashProbe probe, EndpointState endpointState) =>
@@ -238,6 +262,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
         _time.Advance(HashProbe.RecheckInterval);
         if (probe.TryReserveComparison(state with { HashComparison = probe.Update(state) }))
         {
+            _comparisons++;
             await probe.RefreshAsync(default);
         }
 
