@@ -39,6 +39,28 @@ public sealed class NetworkOrDiskLatencyTests
             .NotContain(["slow_way", "slow_peer_link"]);
     }
 
+    [EtcdFact("strace")]
+    public async Task Slow_disk_of_a_leader_that_is_not_probed_is_not_ruled_out_or_taken_for_network_delay()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var leader = await etcd.WaitForLeaderAsync();
+        var follower = await etcd.GetFollowerAsync();
+        await using var exporter = await StartAsync(follower.Endpoint, "500ms");
+        await Condition.EventuallyAsync(
+            () => PlainHttp.TryGetAsync($"http://{follower.Endpoint}/metrics"),
+            metrics => metrics?.Contains("etcd_network_peer_round_trip_time_seconds_count", StringComparison.Ordinal) == true,
+            Condition.Deadline,
+            "the follower has measured its peers");
+
+        await using var slow = await leader.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(700));
+
+        (await CollectCausesAsync(exporter, follower.Endpoint, slowProbes: 6, "put", "slow")).Should().NotContain("slow_peer_link");
+        (await exporter.GetPageAsync("/")).Should().Contain("--discover").And.NotContain("no sign of");
+        var check = await ExporterProcess.RunAsync(["check", "--endpoints", follower.Endpoint, "--probe.timeout", ExporterProcess.LongTimeout]);
+        check.ExitCode.Should().Be(1, check.Output);
+        check.Output.ReplaceLineEndings(" ").Should().NotMatchRegex(@"is\s+network\s+delay");
+    }
+
     [RootFact("ip", "nft")]
     public async Task Peer_packet_loss_is_not_misclassified_as_a_slow_disk()
     {

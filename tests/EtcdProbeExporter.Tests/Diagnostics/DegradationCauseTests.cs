@@ -277,6 +277,44 @@ public sealed class DegradationCauseTests
         diagnosis.FormatFindings().Should().ContainSingle().Which.Consequences.Should().HaveCount(2);
     }
 
+    [Fact]
+    public void Nothing_is_ruled_out_while_a_voter_is_not_probed()
+    {
+        _cluster.UnprobedVoters = 2;
+        _cluster.Leader = 2;
+
+        var diagnosis = _cluster.Run(30, new SimulatedMember(2))[^1];
+
+        diagnosis.MostUrgent!.Evidence.Should().Mention("not probed", "m2", "m3").And.NotContain(Phrases.RuledOut);
+        diagnosis.FirstStep!.Text.Should().StartWith(Phrases.CauseNotDetermined).And.Mention("disks", "--discover");
+    }
+
+    [Theory]
+    [InlineData("round trips")]
+    [InlineData("reads")]
+    [InlineData("load")]
+    public void Cause_that_needs_the_other_members_to_be_healthy_is_not_inferred_while_a_voter_is_not_probed(string sign)
+    {
+        SimulatedMember[] members = sign switch
+        {
+            "round trips" => [new(0.7, 0.7) { Metrics = WithPeers((2, 0.2), (3, 0.2)) }],
+            "reads" => [Healthy, new(0.4, 0.3)],
+            _ => [new SimulatedMember(0.4).With("CPU used", 1.5).With("Range requests", 900)],
+        };
+        _cluster.UnprobedVoters = 3 - members.Length;
+
+        Diagnose(members).Cause.Should().Be("slow");
+    }
+
+    [Fact]
+    public void Step_for_repeated_elections_includes_the_disks_while_a_voter_is_not_probed()
+    {
+        _cluster.UnprobedVoters = 2;
+        _cluster.HoldsElections = true;
+
+        _cluster.Run(30, Healthy)[^1].FirstStep!.Text.Should().Mention("--discover", "WAL fsync");
+    }
+
     private static MemberMetricsSummary WithCommits(double fsync, double commit) =>
         WithFsyncs(fsync) with { BackendCommit = Disk((commit, 20)), RecentBackendCommit = Disk((commit, 4)) };
 

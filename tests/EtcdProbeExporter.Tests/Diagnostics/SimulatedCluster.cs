@@ -45,6 +45,9 @@ internal sealed class SimulatedCluster
     /// <summary>Whether the exporter sees an election in each interval.</summary>
     public bool HoldsElections { get; set; }
 
+    /// <summary>The number of further voting members, which no endpoint points to.</summary>
+    public int UnprobedVoters { get; set; }
+
     public ulong Leader { get; set; } = 1;
 
     public bool IsWritable { get; set; } = true;
@@ -80,7 +83,7 @@ internal sealed class SimulatedCluster
     {
         _now += Interval;
         _elections.AddRange(HoldsElections ? [_now] : []);
-        var endpoints = members.Select((member, index) => Probe(member, index, members.Length)).ToList();
+        var endpoints = members.Select((member, index) => Probe(member, index, members.Length + UnprobedVoters)).ToList();
         FailureReason? failure = IsWritable ? null : FailureReason.Timeout;
         var snapshot = TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Probes)], IsWritable, failure) with
         {

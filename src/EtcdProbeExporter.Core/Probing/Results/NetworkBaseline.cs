@@ -14,7 +14,10 @@ internal static class NetworkBaseline
     /// </summary>
     /// <param name="clientRoundTrip">The round-trip time between the exporter and the member, or null if it is unknown.</param>
     /// <param name="status">The member's latest status, or null if it is unknown.</param>
-    public static TimeSpan Estimate(TimeSpan fastestRead, TimeSpan? clientRoundTrip, MemberStatus? status, MemberMetricsStore members)
+    /// <param name="memberList">The cluster's members, or null if they are unknown.</param>
+    public static TimeSpan Estimate(
+        TimeSpan fastestRead, TimeSpan? clientRoundTrip, MemberStatus? status, MemberMetricsStore members,
+        IReadOnlyList<ClusterMember>? memberList)
     {
         if (clientRoundTrip is not { } client)
         {
@@ -23,13 +26,22 @@ internal static class NetworkBaseline
 
         var summaries = members.Summaries.ToList();
         var baseline = fastestRead.AtLeast(client + GetPeerDelay(status, summaries));
-        if (baseline - client < LatencyLimits.RecommendedFsync || !summaries.Exists(DelaysReads))
+        if (baseline - client < LatencyLimits.RecommendedFsync)
         {
             return baseline;
         }
 
-        var farthest = summaries.SelectMany(member => member.PeerRoundTrips).Select(peer => peer.Usual).DefaultIfEmpty().Max();
-        return baseline.AtMost(client + (2 * farthest));
+        var peers = summaries.SelectMany(member => member.PeerRoundTrips).ToList();
+        if (summaries.Exists(DelaysReads))
+        {
+            return baseline.AtMost(client + (2 * peers.Select(peer => peer.Usual).DefaultIfEmpty().Max()));
+        }
+
+        // The reads may be waiting for the disk of a voter without figures, so only measured round trips count as network delay.
+        var hasUnseenVoter = memberList?.Any(voter => !voter.IsLearner && !summaries.Exists(seen => seen.MemberId == voter.Id)) == true;
+        return hasUnseenVoter && peers.Count > 0
+            ? baseline.AtMost(client + (2 * peers.Max(peer => peer.Usual.AtLeast(peer.Latency.Mean!.Value))))
+            : baseline;
     }
 
     /// <summary>

@@ -160,7 +160,8 @@ internal sealed class InputReplay : TimeProvider
     private ProbeResult WithBaseline(ProbeResult put, EndpointSnapshot endpoint)
     {
         var baseline = NetworkBaseline.Estimate(
-            GetFastest(ProbeOperation.Get) ?? TimeSpan.Zero, GetFastest(ProbeOperation.GetLocal), endpoint.Status, _cluster.MemberMetrics);
+            GetFastest(ProbeOperation.Get) ?? TimeSpan.Zero, GetFastest(ProbeOperation.GetLocal), endpoint.Status, _cluster.MemberMetrics,
+            endpoint.Members);
         return put with { BaselineLatency = baseline };
 
         TimeSpan? GetFastest(ProbeOperation operation) => _operations.GetValueOrDefault((endpoint.Address.Label, operation))

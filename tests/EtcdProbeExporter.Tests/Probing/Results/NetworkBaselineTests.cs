@@ -26,7 +26,7 @@ public sealed class NetworkBaselineTests
                 sample with { ResponseTime = Seconds(response), PeerRoundTrips = [new(2, Peer((peer, 4))) { Usual = Seconds(peer) }] });
         }
 
-        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store).TotalMilliseconds
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store, memberList: null).TotalMilliseconds
             .Should().BeApproximately(expectedMs, 0.01);
     }
 
@@ -40,7 +40,7 @@ public sealed class NetworkBaselineTests
         store.Register("m1");
         store.Add("m1", Sample(5) with { MemberId = 1, PeerRoundTrips = [CreatePeer(2, nearest), CreatePeer(3, 0.3), CreatePeer(4, 0.3)] });
 
-        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), TestMembers.Status(1, leader: 1), store).TotalMilliseconds
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), TestMembers.Status(1, leader: 1), store, memberList: null).TotalMilliseconds
             .Should().BeApproximately(expectedMs, 0.01);
 
         static PeerRoundTrip CreatePeer(ulong id, double seconds) => PeerRoundTrip.SinceStart(id, Peer((seconds, 1000)));
@@ -48,5 +48,21 @@ public sealed class NetworkBaselineTests
 
     [Fact]
     public void Fastest_read_is_the_baseline_without_member_metrics() =>
-        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, new MemberMetricsStore()).Should().Be(Seconds(0.176));
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, new MemberMetricsStore(), TestMembers.MemberList(3))
+            .Should().Be(Seconds(0.176));
+
+    [Theory]
+    [InlineData(0.0005, 0.0005, 2)] // The read waited for the other member's disk.
+    [InlineData(0.1, 0.1, 176)] // The members are far apart.
+    [InlineData(0.0005, 0.1, 176)] // The peer network has become slower.
+    public void Only_measured_round_trips_are_network_latency_while_a_voter_has_no_figures(double usual, double current, double expectedMs)
+    {
+        var store = new MemberMetricsStore();
+        store.Register("m1");
+        var peer = PeerRoundTrip.SinceStart(2, Peer((current, 1000))) with { Usual = Seconds(usual) };
+        store.Add("m1", Sample(5) with { MemberId = 1, PeerRoundTrips = [peer] });
+
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store, TestMembers.MemberList(2)).TotalMilliseconds
+            .Should().BeApproximately(expectedMs, 0.01);
+    }
 }

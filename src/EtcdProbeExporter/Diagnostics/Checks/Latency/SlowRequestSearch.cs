@@ -35,6 +35,12 @@ internal static class SlowRequestSearch
             return finding with { Evidence = JoinEvidence(finding.Evidence, $"the member's metrics cannot be read, so {fix}") };
         }
 
+        if (window.State.View.Mismatch.NotProbed is { Count: > 0 } notProbed)
+        {
+            var unseen = $"the cause may be on a member that is not probed: {JoinFirst(notProbed)}";
+            return finding with { Evidence = JoinEvidence(finding.Evidence, unseen) };
+        }
+
         // Figures that partly predate the slow requests rule out nothing.
         var coveredFrom = window.GetFirstSlowRequest(_ => true) + MemberMetricsSummarizer.RecentWindow;
         if (window.Delay is not { } delay || members.Any(member => member.Metrics.SampledAt < coveredFrom))

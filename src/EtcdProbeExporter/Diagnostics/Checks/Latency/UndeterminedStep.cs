@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
@@ -17,6 +18,14 @@ internal static class UndeterminedStep
     public static string? Find(Finding finding, Cause cause, ClusterState state, Signal? largestChange)
     {
         var isAlone = state.View.MemberList is [_];
+        var opening = state.View.Mismatch.NotProbed.Count > 0 ? $"{Opening} {DescribeHowToProbe(state)}" : Opening;
+
+        // That cause's own step names only the network, because no member's figures show a slow disk or a lack of CPU.
+        if (cause == ElectionSearch.RepeatedElections && state.View.Mismatch.NotProbed.Count > 0)
+        {
+            return $"{opening} Compare the members' WAL fsync latency, CPU load and peer RTT.";
+        }
+
         if (cause.Kind != CauseKind.UndeterminedSlowness)
         {
             return isAlone && cause.StepAssumesPeers ? $"{Opening} Read the member's log output: {LogHintsWithoutPeers}." : null;
@@ -26,15 +35,20 @@ internal static class UndeterminedStep
         var lead = cause == SlownessCauses.SlowClientNetwork ? null : largestChange ?? finding.GrownWork;
         if (lead is not null)
         {
-            return $"{Opening} The largest change is in {lead.Name}. {lead.Check}";
+            return $"{opening} The largest change is in {lead.Name}. {lead.Check}";
         }
 
         var checks = DescribeChecks(finding, isAlone);
         var hint = state.FindEndpoint(finding.Endpoint)?.Probes is { MetricsError.IsTimeout: false } probes
             ? $" The exporter cannot read the member's metrics, which may show the cause, so {ConfigurationStep.ForMetrics(probes)}."
             : "";
-        return $"{Opening} {char.ToUpperInvariant(checks[0])}{checks[1..]}.{hint}";
+        return $"{opening} {char.ToUpperInvariant(checks[0])}{checks[1..]}.{hint}";
     }
+
+    /// <summary>Every write waits for the leader and a quorum, so the cause can be on any voting member.</summary>
+    private static string DescribeHowToProbe(ClusterState state) =>
+        "Some voting members are not probed, and their disks can delay every write. "
+        + (state.UsesDiscovery ? "Add their own addresses to the endpoints." : "Add them to the endpoints, or use --discover.");
 
     /// <summary>Begins with the network path if the probes point to it, and otherwise with the log, which favors no resource.</summary>
     private static string DescribeChecks(Finding finding, bool isAlone)

@@ -29,7 +29,8 @@ internal static class ClientLoadSearch
     /// </summary>
     public static IEnumerable<DegradationEvidence> FindClientLoad(ClusterWindow window)
     {
-        if (!window.IsSlow || DiskEvidence.HasCriticalFsyncs(window) || window.State.View.HasLeader == false)
+        var mayHaveSlowDisk = DiskEvidence.HasCriticalFsyncs(window) || window.State.View.Mismatch.NotProbed.Count > 0;
+        if (!window.IsSlow || mayHaveSlowDisk || window.State.View.HasLeader == false)
         {
             return [];
         }

@@ -90,6 +90,12 @@ internal static class PeerNetworkSearch
     /// <summary>Returns the links that are much slower than usual. A cluster that spans regions is not degraded.</summary>
     public static List<PeerLink> FindSlowLinks(ClusterWindow window)
     {
+        // A busy member also responds late to its peers, and only its own figures tell that from a slow link.
+        if (window.State.View.Mismatch.NotProbed.Count > 0)
+        {
+            return [];
+        }
+
         var links = PeerLink.FindAll(window.State);
         return links.FindAll(link => link.RoundTrip >= LatencyLimits.DegradedPeerLink
             && link.RoundTrip >= PeerLink.OutlierFactor * GetUsual(link, window)
@@ -168,7 +174,8 @@ internal static class PeerNetworkSearch
         var reads = member.SlowRequests
             .Where(read => read is { Operation: ProbeOperation.Get, Succeeded: true } && read.EndedAt <= member.Metrics.SampledAt).ToList();
         if (reads.Count < 2 || member is not { IsSlow: true, HasSlowLocalRequests: false, SerializableRead: { } localRead }
-            || member == window.Leader || window.Leader?.LinearizableRead is not { } leaderRead)
+            || member == window.Leader || window.Leader?.LinearizableRead is not { } leaderRead
+            || window.State.View.Mismatch.NotProbed.Count > 0)
         {
             return null;
         }
