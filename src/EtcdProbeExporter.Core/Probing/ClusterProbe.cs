@@ -33,6 +33,7 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     private const int FanOut = 3;
 
     private readonly ProbeKeyClient _key = new(cluster, prober.Writes, cluster.Keys.Cluster);
+    private readonly ErrorBoundary _hedgeBoundary = cluster.CreateErrorBoundary(ExporterComponent.Probe, "hedged request");
     private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
 
     /// <summary>Whether at least one endpoint supports the operation.</summary>
@@ -90,20 +91,17 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
         var endpoints = GetSupportingEndpoints() is { Count: > 0 } supporting ? supporting : [.. prober.Endpoints.Select(e => e.Endpoint)];
         var startedAt = Cluster.Time.Now();
         using var deadline = new CancellationTokenSource(timeout, Cluster.Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        using var hedging = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         var order = OrderEndpoints(endpoints, tick.Number, e => GetLastFailure(e) is not null, e => e.IsLearner).ToList();
 
         // One fan-out is enough to reach every member, and more would only add load to a slow cluster.
         var fanOutEndpoint = order.FindLast(ShouldFanOut);
-        var call = new HedgedCall<EndpointContext, ProbeResult>(
-            (endpoint, token) => endpoint == fanOutEndpoint
-                ? SendWithFanOutAsync(endpoint, timeout, token)
-                : SendAsync(endpoint, timeout, token),
-            r => r.Succeeded,
-            Cluster.Time);
+        var call = CreateCall<EndpointContext>(endpoint => endpoint == fanOutEndpoint
+            ? SendWithFanOutAsync(endpoint, timeout, hedging.Token, cancellationToken)
+            : SendAsync(endpoint, timeout, cancellationToken));
         try
         {
-            var outcome = await call.RunAsync(order, GetHedgeDelay(timeout), linked.Token);
+            var outcome = await call.RunAsync(order, GetHedgeDelay(timeout), hedging.Token);
             if (outcome is not var (winner, success))
             {
                 return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = Cluster.Time.Now() - startedAt };
@@ -114,6 +112,10 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return ProbeResult.Failed(FailureReason.Timeout, "no endpoint completed the request within the timeout");
+        }
+        finally
+        {
+            await hedging.CancelAsync(); // A fan-out that has not started is no longer needed. Requests in flight continue.
         }
     }
 
@@ -178,25 +180,25 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
         _ => false,
     };
 
+    private HedgedCall<T, ProbeResult> CreateCall<T>(Func<T, Task<ProbeResult>> attempt) =>
+        new(attempt, result => result.Succeeded, _hedgeBoundary, Cluster.Time);
+
     /// <summary>Sends one request through a proxy or gateway, and fans out if it fails or is slow.</summary>
-    private async Task<ProbeResult> SendWithFanOutAsync(EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken)
+    /// <param name="hedging">Canceled once the probe has its result. Unlike the other token, it cancels no request.</param>
+    private async Task<ProbeResult> SendWithFanOutAsync(
+        EndpointContext endpoint, TimeSpan timeout, CancellationToken hedging, CancellationToken cancellationToken)
     {
-        var call = new HedgedCall<bool, ProbeResult>(
-            (isFanOut, token) => isFanOut ? FanOutAsync(endpoint, timeout, token) : SendAsync(endpoint, timeout, token),
-            r => r.Succeeded,
-            Cluster.Time);
-        return (await call.RunAsync([false, true], GetHedgeDelay(timeout), cancellationToken))?.Result
-            ?? SelectMostInformativeFailure(call.Failures);
+        var call = CreateCall<bool>(isFanOut =>
+            isFanOut ? FanOutAsync(endpoint, timeout, cancellationToken) : SendAsync(endpoint, timeout, cancellationToken));
+        return (await call.RunAsync([false, true], GetHedgeDelay(timeout), hedging))?.Result ?? SelectMostInformativeFailure(call.Failures);
     }
 
     /// <summary>Sends simultaneous requests through a proxy or gateway, and returns the first success.</summary>
     private async Task<ProbeResult> FanOutAsync(EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var useNewConnection = endpoint.Kind == EndpointKind.Gateway;
-        var call = new HedgedCall<EndpointContext, ProbeResult>(
-            (target, token) => useNewConnection ? SendOnNewConnectionAsync(target, timeout, token) : SendAsync(target, timeout, token),
-            r => r.Succeeded,
-            Cluster.Time);
+        var call = CreateCall<EndpointContext>(target =>
+            useNewConnection ? SendOnNewConnectionAsync(target, timeout, cancellationToken) : SendAsync(target, timeout, cancellationToken));
         return (await call.RunAsync(Enumerable.Repeat(endpoint, FanOut), hedgeDelay: TimeSpan.Zero, cancellationToken))?.Result
             ?? SelectMostInformativeFailure(call.Failures);
     }
@@ -210,8 +212,8 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     }
 
     /// <summary>
-    /// Sends the request on a connection that is closed afterward. The response does not count toward the endpoint's kind: only the fastest
-    /// connection completes, so a gateway would appear to reach a single member.
+    /// Sends the request on a connection that is closed afterward. The response does not count toward the endpoint's kind: connections to
+    /// unresponsive members never complete, so a gateway could appear to reach a single member.
     /// </summary>
     private async Task<ProbeResult> SendOnNewConnectionAsync(
         EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken) => AddEndpointToFailure(

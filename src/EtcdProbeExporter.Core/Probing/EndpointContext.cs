@@ -41,7 +41,8 @@ internal sealed partial class EndpointContext : IDisposable
         Member = new MemberTracker(address.Label, cluster.Identity, kindDetector);
         Unsupported = new UnsupportedOperations(address.Label, cluster, kindDetector);
         Connection = new RotatingConnection(address, cluster, OnConnectAttempt);
-        MemberList = new MemberListProbe(Connection, Member, cluster.Probe.Timeout, cluster.Time);
+        MemberList = new MemberListProbe(
+            Connection, Member, cluster.Probe.Timeout, CreateErrorBoundary(ExporterComponent.Probe, "liveness check"), cluster.Time);
         Requests = new EndpointRequests(cluster, writes, Member, MemberList, Unsupported);
     }
 
@@ -83,7 +84,8 @@ internal sealed partial class EndpointContext : IDisposable
 
     /// <summary>The estimated network latency of a put through this endpoint.</summary>
     public TimeSpan BaselineLatency => NetworkBaseline.Estimate(
-        FindOperation(ProbeOperation.Get)?.MinLatency ?? TimeSpan.Zero, MemberList.MinRoundTrip, Status, Cluster.MemberMetrics);
+        FindOperation(ProbeOperation.Get)?.MinLatency ?? TimeSpan.Zero, MemberList.MinRoundTrip, Status, Cluster.MemberMetrics,
+        Member.MemberList.Members);
 
     /// <summary>The age at which an in-flight call is considered slow.</summary>
     public TimeSpan SlowCallThreshold => (Cluster.Probe.Timeout / 4).AtMost(MaxSlowCallThreshold);

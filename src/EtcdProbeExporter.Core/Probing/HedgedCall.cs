@@ -1,72 +1,63 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
 /// Sends a hedged request. Candidates are tried in order, and the next attempt starts when an attempt fails or the hedge delay elapses. The
-/// first success wins. At most <see cref="MaxConcurrentAttempts"/> attempts run concurrently, and the oldest is canceled to make room, so
-/// that a uniformly slow cluster does not have a request outstanding on every endpoint.
+/// first success wins.
 /// </summary>
+/// <remarks>
+/// The other attempts are never canceled, so each must have its own deadline. etcd counts a canceled put or range as failed in
+/// grpc_server_handled_total, which fires the etcd mixin's etcdHighNumberOfFailedGRPCRequests. It still commits the put.
+/// </remarks>
+/// <param name="errorBoundary">Receives the exceptions of attempts that outlast the call.</param>
 internal sealed class HedgedCall<TCandidate, TResult>(
-    Func<TCandidate, CancellationToken, Task<TResult>> attempt, Func<TResult, bool> isSuccess, TimeProvider time)
+    Func<TCandidate, Task<TResult>> attempt, Func<TResult, bool> isSuccess, ErrorBoundary errorBoundary, TimeProvider time)
 {
-    /// <summary>The maximum number of concurrent attempts: the first candidate and two hedges.</summary>
-    public const int MaxConcurrentAttempts = 3;
-
     private readonly List<Attempt> _running = [];
 
     /// <summary>The failed results, in order of completion.</summary>
     public List<TResult> Failures { get; } = [];
 
+    /// <param name="cancellationToken">Stops the call from waiting and from starting further attempts.</param>
     /// <returns>The successful candidate and its result, or null if all attempts failed (see <see cref="Failures"/>).</returns>
     public async Task<(TCandidate Candidate, TResult Result)?> RunAsync(
         IEnumerable<TCandidate> candidates, TimeSpan hedgeDelay, CancellationToken cancellationToken)
     {
-        using var attemptsCts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var enumerator = candidates.GetEnumerator();
-        var hasNext = enumerator.MoveNext();
-        while (hasNext || _running.Count > 0)
+        var waiting = new Queue<TCandidate>(candidates);
+        try
         {
-            if (hasNext)
+            while (waiting.Count > 0 || _running.Count > 0)
             {
-                await CancelOldestIfFullAsync();
-                _running.Add(StartAttempt(enumerator.Current, attemptsCts.Token));
-                hasNext = enumerator.MoveNext();
+                if (waiting.TryDequeue(out var candidate))
+                {
+                    _running.Add(new Attempt(candidate, attempt(candidate)));
+                }
+
+                var completed = await WaitForAnyAsync(waiting.Count > 0 ? hedgeDelay : Timeout.InfiniteTimeSpan, cancellationToken);
+                if (completed is null)
+                {
+                    continue;
+                }
+
+                _running.Remove(completed);
+                var result = await completed.Call;
+                if (isSuccess(result))
+                {
+                    return (completed.Candidate, result);
+                }
+
+                Failures.Add(result);
             }
 
-            var completed = await WaitForAnyAsync(hasNext ? hedgeDelay : Timeout.InfiniteTimeSpan, cancellationToken);
-            if (completed is null)
-            {
-                continue;
-            }
-
-            _running.Remove(completed);
-            var result = await completed.Call;
-            if (isSuccess(result))
-            {
-                await attemptsCts.CancelAsync(); // This cancels only the requests. Their connections stay open.
-                return (completed.Candidate, result);
-            }
-
-            Failures.Add(result);
+            return null;
         }
-
-        return null;
-    }
-
-    private Attempt StartAttempt(TCandidate candidate, CancellationToken cancellationToken)
-    {
-        // This source is not disposed because a canceled attempt may still use its token. It is collected together with the source that it
-        // is linked to.
-        var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        return new Attempt(candidate, attempt(candidate, cts.Token), cts);
-    }
-
-    private async Task CancelOldestIfFullAsync()
-    {
-        if (_running.Count == MaxConcurrentAttempts)
+        finally
         {
-            var oldest = _running[0];
-            _running.RemoveAt(0);
-            await oldest.Cancellation.CancelAsync();
+            foreach (var running in _running)
+            {
+                _ = running.Call.ReportFaultAsync(errorBoundary);
+            }
         }
     }
 
@@ -80,5 +71,5 @@ internal sealed class HedgedCall<TCandidate, TResult>(
         return _running.Find(r => r.Call == completed);
     }
 
-    private sealed record Attempt(TCandidate Candidate, Task<TResult> Call, CancellationTokenSource Cancellation);
+    private sealed record Attempt(TCandidate Candidate, Task<TResult> Call);
 }

@@ -79,7 +79,9 @@ public sealed class ConnectionValidationTests
         };
         var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
         var member = new MemberTracker("a", context.Identity, new EndpointKindDetector("a:2379", static (_, _) => { }));
-        var memberList = new MemberListProbe(connection, member, cluster.Probe.Timeout, context.Time);
+        var errorBoundary = TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter());
+        var memberList = new MemberListProbe(
+            connection, member, cluster.Probe.Timeout, errorBoundary, context.Time);
         var unsupported = new UnsupportedOperations("a", context, member.KindDetector);
         var writes = new WritePolicy(context, () => [member]);
         return (new EndpointRequests(context, writes, member, memberList, unsupported), member, connection);

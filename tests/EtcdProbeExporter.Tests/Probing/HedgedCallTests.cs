@@ -1,4 +1,7 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Web;
 
 namespace EtcdProbeExporter.Tests.Probing;
 
@@ -8,11 +11,12 @@ public sealed class HedgedCallTests
 
     private readonly ManualTimeProvider _time = new();
     private readonly List<int> _attempted = [];
+    private readonly RecordingLogger<HedgedCallTests> _log = new();
 
     [Fact]
     public async Task Only_the_first_candidate_is_tried_when_it_succeeds()
     {
-        var results = await RunAsync(3, (i, _) => Task.FromResult(i));
+        var results = await RunAsync(3, i => Task.FromResult(i));
 
         results.Should().Equal(0);
         _attempted.Should().Equal(0);
@@ -21,42 +25,32 @@ public sealed class HedgedCallTests
     [Fact]
     public async Task Failure_starts_the_next_attempt_immediately()
     {
-        var results = await RunAsync(3, (i, _) => Task.FromResult(i == 2 ? 2 : -1));
+        var results = await RunAsync(3, i => Task.FromResult(i == 2 ? 2 : -1));
 
         results.Should().Equal(2);
         _attempted.Should().Equal(0, 1, 2);
     }
 
     [Fact]
-    public async Task Slow_attempt_is_hedged_and_canceled_when_another_succeeds()
+    public async Task Result_does_not_wait_for_a_slow_attempt_whose_exception_is_reported_later()
     {
-        var firstCanceled = new TaskCompletionSource();
-        var run = RunAsync(2, async (i, token) =>
-        {
-            if (i == 1)
-            {
-                return 1;
-            }
-
-            token.Register(firstCanceled.SetResult);
-            await Task.Delay(Timeout.Infinite, token);
-            return -1;
-        });
+        var slow = new TaskCompletionSource<int>();
+        var run = RunAsync(2, i => i == 0 ? slow.Task : Task.FromResult(1));
         await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the hedge delay has started");
         _attempted.Should().Equal(0);
 
         _time.Advance(HedgeDelay);
 
         (await run.WaitAsync(Condition.Deadline)).Should().Equal(1);
-        _attempted.Should().Equal(0, 1);
-        await firstCanceled.Task.WaitAsync(Condition.Deadline);
+        slow.SetException(new InvalidOperationException("a bug"));
+        await Condition.EventuallyAsync(() => _log.Entries.Count == 1, "the exception is reported");
     }
 
     [Fact]
     public async Task Slow_attempt_can_still_win_after_being_hedged()
     {
         var slow = new TaskCompletionSource<int>();
-        var run = RunAsync(2, (i, _) => i == 0 ? slow.Task : Task.FromResult(-1));
+        var run = RunAsync(2, i => i == 0 ? slow.Task : Task.FromResult(-1));
         await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the hedge delay has started");
         _time.Advance(HedgeDelay);
 
@@ -68,7 +62,7 @@ public sealed class HedgedCallTests
     [Fact]
     public async Task All_failures_are_returned_when_no_attempt_succeeds()
     {
-        var results = await RunAsync(3, (i, _) => Task.FromResult(-1 - i));
+        var results = await RunAsync(3, i => Task.FromResult(-1 - i));
 
         results.Should().Equal(-1, -2, -3);
     }
@@ -77,55 +71,42 @@ public sealed class HedgedCallTests
     public async Task Cancellation_throws_OperationCanceledException()
     {
         using var stop = new CancellationTokenSource();
-        var run = RunAsync(1, async (_, token) =>
-        {
-            await Task.Delay(Timeout.Infinite, token);
-            return 0;
-        }, stop.Token);
+        var run = RunAsync(2, _ => new TaskCompletionSource<int>().Task, stop.Token);
 
         await stop.CancelAsync();
 
         var act = () => run.WaitAsync(Condition.Deadline);
         await act.Should().ThrowAsync<OperationCanceledException>();
+        _attempted.Should().Equal(0);
     }
 
     [Fact]
-    public async Task Oldest_attempt_is_canceled_when_three_are_in_flight()
+    public async Task Hung_attempts_do_not_delay_the_next_one()
     {
-        var canceled = new List<int>();
-        var run = RunAsync(6, async (i, token) =>
-        {
-            if (i == 4)
-            {
-                return 4;
-            }
-
-            token.Register(() => canceled.Add(i));
-            await Task.Delay(Timeout.Infinite, token);
-            return -1;
-        });
+        var run = RunAsync(6, i => i == 4 ? Task.FromResult(4) : new TaskCompletionSource<int>().Task);
         for (var attemptCount = 1; attemptCount < 5; attemptCount++)
         {
             await Condition.EventuallyAsync(
                 () => _attempted.Count == attemptCount && _time.PendingTimerCount > 0, "the hedge delay has started");
-            canceled.Should().HaveCount(Math.Max(0, attemptCount - 3));
             _time.Advance(HedgeDelay);
         }
 
         (await run.WaitAsync(Condition.Deadline)).Should().Equal(4);
-        canceled.Should().StartWith([0, 1]).And.HaveCount(4);
+        _attempted.Should().Equal(0, 1, 2, 3, 4);
     }
 
     /// <summary>Returns the successful result, or all failures.</summary>
     private async Task<IReadOnlyList<int>> RunAsync(
-        int candidates, Func<int, CancellationToken, Task<int>> attempt, CancellationToken cancellationToken = default)
+        int candidates, Func<int, Task<int>> attempt, CancellationToken cancellationToken = default)
     {
-        var call = new HedgedCall<int, int>((i, token) =>
+        var call = new HedgedCall<int, int>(
+            i =>
             {
                 _attempted.Add(i);
-                return attempt(i, token);
+                return attempt(i);
             },
             result => result >= 0,
+            TestDependencies.CreateErrorBoundary(new InternalErrorReporter(_time, _log)),
             _time);
         return await call.RunAsync(Enumerable.Range(0, candidates), HedgeDelay, cancellationToken) is var (_, result)
             ? [result]

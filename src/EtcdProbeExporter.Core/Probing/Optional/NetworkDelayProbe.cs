@@ -58,22 +58,9 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
             return;
         }
 
-        using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var memberListTask = SendMemberListAsync(client, cts.Token);
-        try
-        {
-            RecordRace(await call, sentAt, memberListTask.IsCompletedSuccessfully ? await memberListTask : null);
-        }
-        finally
-        {
-            await cts.CancelAsync();
-            await ((Task)memberListTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        if (memberListTask.IsFaulted)
-        {
-            await memberListTask; // Rethrow the unexpected exception, which fails this attempt.
-        }
+        var memberListTask = SendMemberListAsync(client, cancellationToken);
+        _ = memberListTask.ReportFaultAsync(endpoint.CreateErrorBoundary(ExporterComponent.Probe, "network delay check"));
+        RecordRace(await call, sentAt, memberListTask.IsCompletedSuccessfully ? await memberListTask : null);
     }
 
     /// <summary>

@@ -87,7 +87,10 @@ internal sealed partial class RevisionCheck(ClusterContext cluster, WritePolicy 
             async request =>
             {
                 // The reads are linearizable, because a gRPC proxy caches the others (etcd server/proxy/grpcproxy/kv.go, Range).
-                var response = await connection.Client.RangeAsync(request, cluster.Probe.Timeout, cancellationToken);
+                // Cancellation ends only the wait, because etcd counts a canceled read as failed.
+                cancellationToken.ThrowIfCancellationRequested();
+                var response = await connection.Client.RangeAsync(request, cluster.Probe.Timeout, CancellationToken.None)
+                    .WaitAsync(cancellationToken);
                 return !response.IsOk || cluster.Identity.Matches(response.Message.Header?.ClusterId)
                     ? response
                     : GrpcFailure.FromStatus(StatusCode.FailedPrecondition, "the endpoint belongs to another cluster");

@@ -31,7 +31,8 @@ internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, I
 /// Polls a member's member list. The member serves this request from memory, even if its disk is hung, so the request doubles as a liveness
 /// check.
 /// </summary>
-internal sealed class MemberListProbe(RotatingConnection connection, MemberTracker member, TimeSpan timeout, TimeProvider time)
+internal sealed class MemberListProbe(
+    RotatingConnection connection, MemberTracker member, TimeSpan timeout, ErrorBoundary errorBoundary, TimeProvider time)
 {
     private const int MaxRoundTrips = 12;
 
@@ -116,21 +117,25 @@ internal sealed class MemberListProbe(RotatingConnection connection, MemberTrack
             return;
         }
 
-        using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var pollTask = connection.UseAsync(client => PollAsync(client, halfTimeout, cts.Token));
-        try
+        var pollTask = PollOnceAsync();
+        _ = pollTask.ReportFaultAsync(errorBoundary);
+        var result = await call;
+        if (result.Failure == FailureReason.Timeout && !await pollTask) // Both requests time out at about the same time.
         {
-            var result = await call;
-            if (result.Failure == FailureReason.Timeout && !await pollTask) // Both requests time out at about the same time.
-            {
-                member.ClearStatusIfUnresponsive();
-            }
+            member.ClearStatusIfUnresponsive();
         }
-        finally
+
+        async Task<bool> PollOnceAsync()
         {
-            await cts.CancelAsync();
-            await ((Task)pollTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            Volatile.Write(ref _isCheckingLiveness, 0);
+            try
+            {
+                return await connection.UseAsync(client => PollAsync(client, halfTimeout, cancellationToken));
+            }
+            finally
+            {
+                await ((Task)call).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // Other slow calls need no further check.
+                Volatile.Write(ref _isCheckingLiveness, 0);
+            }
         }
     }
 
