@@ -6,7 +6,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports;
-using Microsoft.AspNetCore.WebUtilities;
 
 namespace EtcdProbeExporter.Web;
 
@@ -48,8 +47,10 @@ internal static class ServiceDiscovery
     private static DiscoveredTarget CreateTarget(
         ClusterConfiguration cluster, EndpointAddress endpoint, string member, ScrapeAddress exporter, bool direct)
     {
-        direct &= MetricsUrlTemplate.GetSocket(cluster, endpoint) is null; // Prometheus needs a TCP target, so the exporter relays.
         var url = MetricsUrlTemplate.Resolve(cluster, endpoint);
+
+        // Prometheus needs a TCP target, and a query can hold a token. The exporter relays those members' metrics.
+        direct &= MetricsUrlTemplate.GetSocket(cluster, endpoint) is null && url.Query.Length == 0;
         var labels = new Dictionary<string, string>
         {
             ["__scheme__"] = direct ? url.Scheme : exporter.Scheme,
@@ -59,16 +60,6 @@ internal static class ServiceDiscovery
         {
             labels["__param_cluster"] = cluster.Name;
             labels["__param_endpoint"] = endpoint.Label;
-        }
-        else
-        {
-            // Prometheus builds the target's query string only from __param_ labels, with one value per name. Parameters that would not
-            // make a valid label name are dropped, because Prometheus 2 would reject the entire response.
-            foreach (var (name, values) in QueryHelpers.ParseQuery(url.Query)
-                .Where(parameter => parameter.Key.All(c => char.IsAsciiLetterOrDigit(c) || c == '_')))
-            {
-                labels[$"__param_{name}"] = $"{values[0]}";
-            }
         }
 
         labels["etcd_cluster"] = cluster.Name;

@@ -43,17 +43,13 @@ public sealed class ServiceDiscoveryTests
             .Contain("\"targets\":[\"m1:2381\"]").And.Contain("\"__scheme__\":\"http\"").And.Contain(
                 "\"__metrics_path__\":\"/metrics\"").And.NotContain("__param");
 
-    /// <summary>
-    /// Prometheus takes query parameters only from labels, and Prometheus 2 rejects a response with an invalid label name.
-    /// </summary>
     [Fact]
-    public void Metrics_URL_query_becomes_param_labels()
+    public void Member_whose_metrics_URL_has_a_query_is_relayed_even_if_a_direct_target_is_requested()
     {
-        var cluster = Cluster with { MetricsUrl = "https://proxy/metrics?target={host}:2381&module=a%20b&collect[]=x" };
+        var exporter = CreateExporter(Cluster with { MetricsUrl = "https://{host}/metrics?token=hunter2" }, 1);
 
-        Encoding.UTF8.GetString(ServiceDiscovery.Serialize(CreateExporter(cluster, 1), Exporter, direct: true)).Should()
-            .Contain("\"targets\":[\"proxy\"]").And.Contain("\"__metrics_path__\":\"/metrics\"")
-            .And.Contain("\"__param_target\":\"m1:2381\",\"__param_module\":\"a b\"").And.NotContain("collect");
+        Encoding.UTF8.GetString(ServiceDiscovery.Serialize(exporter, Exporter, direct: true)).Should()
+            .Be(Encoding.UTF8.GetString(ServiceDiscovery.Serialize(exporter, Exporter, direct: false))).And.NotContain("hunter2");
     }
 
     [Fact]
