@@ -21,7 +21,8 @@ internal sealed record ClusterConfiguration
     /// <summary>The suffix of the SRV service name, or null for no suffix.</summary>
     public string? DiscoverySrvName { get; init; }
 
-    public bool DiscoverySrvInsecure { get; init; } = true;
+    /// <summary>Whether SRV endpoints without TLS are probed, or null to probe them only if the cluster shows no use of TLS.</summary>
+    public bool? DiscoverySrvInsecure { get; init; }
 
     public bool Discover { get; init; }
 

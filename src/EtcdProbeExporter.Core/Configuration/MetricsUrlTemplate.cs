@@ -26,6 +26,9 @@ internal static class MetricsUrlTemplate
             ?? throw new UriFormatException($"metrics_url is not a valid URL for the endpoint {endpoint}");
     }
 
+    /// <summary>Returns a URL or template for display. Its query can hold a token, so a placeholder replaces it.</summary>
+    public static string HideQuery(string url) => url.Split('?', 2) is [var address, _] ? $"{address}?<secret>" : url;
+
     /// <summary>Returns the Unix socket over which the URL from <see cref="Resolve"/> must be requested, or null for TCP.</summary>
     public static UnixSocketAddress? GetSocket(ClusterConfiguration cluster, EndpointAddress endpoint) =>
         endpoint.MetricsUrl is null && cluster.MetricsUrl is null ? endpoint.Socket : null;

@@ -35,8 +35,7 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
 
         The commands in the runbook are filled in with your cluster's endpoints and
         certificate paths. These come from the same settings that check uses, or from a
-        running exporter (--exporter). Passwords are never printed. ETCDCTL_ENDPOINTS
-        does not replace the endpoints that --config.file lists.
+        running exporter (--exporter). Passwords are never printed.
 
         Exit codes: 0 success, 2 invalid usage or unknown runbook.
 

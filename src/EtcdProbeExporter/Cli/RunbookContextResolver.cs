@@ -23,12 +23,6 @@ internal sealed class RunbookContextResolver(
     /// <summary>The certificate settings. These are local paths, so they apply even if the endpoints come from an exporter.</summary>
     private static readonly Setting[] CertificateSettings = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
 
-    /// <summary>The settings that are not loaded. Either may hold the password, for which etcdctl can prompt.</summary>
-    private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
-
-    /// <summary>The number of clusters that the configuration file defines by itself, or 0 without <c>--config.file</c>.</summary>
-    private readonly int _clustersInFile = CountClustersInFile(context);
-
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
     public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
     {
@@ -64,27 +58,14 @@ internal sealed class RunbookContextResolver(
         return configured with { Fingerprint = exporter?.ToString() };
     }
 
-    private static int CountClustersInFile(CommandContext context)
+    /// <summary>etcdctl prompts for the password, so none is loaded. <c>--user</c> applies to whichever cluster is selected.</summary>
+    private ConfigurationLoader CreateLoader() => new(
+        context.Flags.Where(flag => flag.Key != AuthSettings.Username.Flag && flag.Key != AuthSettings.Password.Flag).ToDictionary(),
+        name => name == AuthSettings.Password.Variable ? null : context.Environment.GetVariable(name),
+        context.Environment.ReadFile)
     {
-        if (!context.Flags.ContainsKey(ConfigurationFile.Location.Flag!))
-        {
-            return 0;
-        }
-
-        return CreateLoader(context, _ => null).Reload().Configuration?.Clusters.Count ?? 0;
-    }
-
-    private static ConfigurationLoader CreateLoader(CommandContext context, Func<string, string?> getVariable)
-    {
-        var flags = context.Flags.Where(flag => !SecretSettings.Any(secret => secret.Flag == flag.Key)).ToDictionary();
-        return new ConfigurationLoader(
-            flags,
-            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : getVariable(name),
-            context.Environment.ReadFile)
-        {
-            SkipsPem = true,
-        };
-    }
+        SkipsCredentials = true,
+    };
 
     /// <summary>Returns the configured cluster that the runbook is for, or null if no single cluster qualifies.</summary>
     private ClusterConfiguration? SelectCluster(IReadOnlyList<ClusterConfiguration> clusters)
@@ -123,34 +104,22 @@ internal sealed class RunbookContextResolver(
             return [];
         }
 
-        var loader = CreateLoader(context, GetVariable);
+        var loader = CreateLoader();
         var loaded = await new SrvDiscovery(context.Environment.ResolveSrv).AddEndpointsAsync(loader.Reload(), cancellationToken);
         context.Errors.Add(loaded.Errors.Where(error => context.Flags.ContainsKey(error.Key)));
         context.Warn(loaded.Errors.Where(error => !context.Flags.ContainsKey(error.Key)).Select(error => error.ToString()));
+        context.Warn(loaded.Warnings);
         return loaded.Configuration?.Clusters
             .Select(cluster => WithUser(hasEndpoints ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
     }
 
     // As in etcdctl, a password may follow the name after a colon.
-    private ClusterConfiguration WithUser(ClusterConfiguration cluster) => cluster.Auth is null && IsSet(AuthSettings.Username)
-        ? cluster with { Auth = new AuthConfiguration { Username = GetValues(AuthSettings.Username).First().Split(':')[0] } }
-        : cluster;
+    private ClusterConfiguration WithUser(ClusterConfiguration cluster) =>
+        context.Flags.GetValueOrDefault(AuthSettings.Username.Flag!) is [var user, ..]
+            ? cluster with { Auth = new AuthConfiguration { Username = user.Split(':')[0] } }
+            : cluster;
 
-    private bool IsSet(Setting setting) => GetValues(setting).Any();
-
-    private IEnumerable<string> GetValues(Setting setting) =>
-        CommandLineSettings.GetValues(setting, context.Flags, GetVariable).Select(value => value.Text);
-
-    /// <summary>
-    /// The shell's endpoints may be those of another cluster, as after an earlier paste, so they never replace those of the file. Only a
-    /// file with one cluster takes any settings from variables.
-    /// </summary>
-    private string? GetVariable(string name) => _clustersInFile switch
-    {
-        > 1 => null,
-        1 when EndpointSettings.Any(setting => setting.Variables.Contains(name)) => null,
-        _ => context.Environment.GetVariable(name),
-    };
+    private bool IsSet(Setting setting) => CommandLineSettings.GetValues(setting, context.Flags, context.Environment.GetVariable).Any();
 
     /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
     private async Task<RunbookContext?> FetchFromExporterAsync(

@@ -4,7 +4,8 @@ using EtcdProbeExporter.Parsing;
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>
-/// Builds the configuration from flags, environment variables and the configuration file, in that order of precedence.
+/// Builds the configuration from flags, environment variables and the configuration file, in that order of precedence. The
+/// exception is etcdctl's variables, which come last (see <see cref="EtcdctlPrecedence"/>).
 /// <see cref="Reload"/> rereads the file. Flags and environment variables keep the values that they had at startup.
 /// </summary>
 /// <param name="flags">The values of each flag in command-line order, keyed by the flag's name in <see cref="SettingCatalog"/>.</param>
@@ -18,8 +19,8 @@ internal sealed class ConfigurationLoader(
     /// <summary>The names of all environment variables. They are used to report unsupported <c>ETCDCTL_</c> variables.</summary>
     public IEnumerable<string> VariableNames { get; init; } = [];
 
-    /// <inheritdoc cref="SettingFileReader.SkipsPem"/>
-    public bool SkipsPem { get; init; }
+    /// <inheritdoc cref="SettingFileReader.SkipsCredentials"/>
+    public bool SkipsCredentials { get; init; }
 
     public ConfigurationResult Load() => Load(SettingCatalog.Global, includeFile: true);
 
@@ -43,19 +44,16 @@ internal sealed class ConfigurationLoader(
     private ConfigurationResult Load(IEnumerable<Setting<ExporterConfiguration>> settings, bool includeFile)
     {
         var errors = new ConfigurationErrors();
-        var files = new SettingFileReader(readFile, errors) { SkipsPem = SkipsPem };
-        var commandLine = CommandLineSettings.Read(SettingCatalog.All, flags, getVariable, errors);
-        EtcdctlVariables.Validate(VariableNames, getVariable, commandLine, errors);
-        var file = includeFile && commandLine[ConfigurationFile.Location] is { } path && files.Read(path) is { } text
-            ? ConfigurationFile.Read(text, path.Text, requireEndpoints: !ClusterSettings.SpecifiesEndpoints(commandLine), errors)
-            : new RawSettings();
+        var files = new SettingFileReader(readFile, errors) { SkipsCredentials = SkipsCredentials };
+        var file = includeFile ? ReadFile(files) : new RawSettings();
+        List<RawSettings> rawClusters = includeFile ? MergeClusters(file, errors) : [];
+        var commandLine = CommandLineSettings.Read(SettingCatalog.Global, flags, getVariable, errors);
         var exporter = settings.Aggregate(
             ExporterConfiguration.Default, (configuration, setting) => setting.Apply(configuration, commandLine.MergeOver(file), files));
 
         // Every shard validates all clusters, but needs only the credential files of its own.
         var shard = ShardSettings.Validate(exporter.Shard, commandLine, errors);
         var noFiles = new SettingFileReader(readFile, errors) { SkipsAll = true };
-        List<RawSettings> rawClusters = includeFile ? MergeClusters(commandLine, file, errors) : [];
         var clusters = rawClusters.ConvertAll(
             values => ClusterSettings.Build(values, shard.Owns(ClusterSettings.GetName(values)) ? files : noFiles));
         RejectDuplicateNames(rawClusters, clusters, errors);
@@ -69,25 +67,22 @@ internal sealed class ConfigurationLoader(
         return result;
     }
 
+    private RawSettings ReadFile(SettingFileReader files)
+    {
+        // The file decides which variables apply, so their errors are reported when the clusters are merged.
+        var commandLine = CommandLineSettings.Read(SettingCatalog.All, flags, getVariable, new ConfigurationErrors());
+        return commandLine[ConfigurationFile.Location] is { } path && files.Read(path) is { } text
+            ? ConfigurationFile.Read(text, path.Text, requireEndpoints: !ClusterSettings.SpecifiesEndpoints(commandLine), files.Errors)
+            : new RawSettings();
+    }
+
     /// <summary>Gets the merged values of each cluster. If the file has no clusters, flags and environment variables define one.</summary>
-    private static List<RawSettings> MergeClusters(RawSettings commandLine, RawSettings file, ConfigurationErrors errors)
+    private List<RawSettings> MergeClusters(RawSettings file, ConfigurationErrors errors)
     {
         List<RawSettings> clusters = [.. file.GetItemSections(ConfigurationFile.ClustersKey)];
-        if (clusters.Count > 1)
+        return clusters.Count == 0 ? [ReadCommandLine(new RawSettings(), clusterCount: 1, errors)] : clusters.ConvertAll(cluster =>
         {
-            var singleClusterSettings =
-                SettingCatalog.PerCluster.Where(setting => !setting.AppliesToAllClusters && commandLine.GetValues(setting).Any()).ToList();
-            foreach (var origin in singleClusterSettings.Select(setting => commandLine.GetValues(setting).First().Origin).Distinct())
-            {
-                errors.Add(origin,
-                    $"ambiguous because the configuration file defines {clusters.Count} clusters; set it per cluster in the file");
-            }
-
-            singleClusterSettings.ForEach(commandLine.Discard);
-        }
-
-        return clusters.Count == 0 ? [commandLine] : clusters.ConvertAll(cluster =>
-        {
+            var commandLine = ReadCommandLine(cluster, clusters.Count, errors);
             var merged = commandLine.MergeOver(cluster.DiscardInvalid(SettingCatalog.PerCluster, errors));
             if (!ClusterSettings.SpecifiesEndpoints(merged))
             {
@@ -96,6 +91,28 @@ internal sealed class ConfigurationLoader(
 
             return merged;
         });
+    }
+
+    /// <summary>Reads the flags and environment variables that apply to one cluster of the file.</summary>
+    private RawSettings ReadCommandLine(RawSettings cluster, int clusterCount, ConfigurationErrors errors)
+    {
+        var precedence = new EtcdctlPrecedence(cluster, hasSeveralClusters: clusterCount > 1, getVariable, errors);
+        var commandLine = precedence.ReadCommandLine(flags);
+        var ignoresToken = clusterCount > 1 || cluster[AuthSettings.Username] is not null;
+        EtcdctlVariables.Validate(VariableNames, precedence.GetVariable, commandLine, ignoresToken, errors);
+        if (clusterCount > 1)
+        {
+            var singleClusterSettings =
+                SettingCatalog.PerCluster.Where(setting => !setting.AppliesToAllClusters && commandLine.GetValues(setting).Any()).ToList();
+            foreach (var origin in singleClusterSettings.Select(setting => commandLine.GetValues(setting).First().Origin).Distinct())
+            {
+                errors.Add(origin, $"ambiguous because the configuration file defines {clusterCount} clusters; set it per cluster in the file");
+            }
+
+            singleClusterSettings.ForEach(commandLine.Discard);
+        }
+
+        return commandLine;
     }
 
     private static void RejectDuplicateNames(List<RawSettings> rawClusters, List<ClusterConfiguration> clusters, ConfigurationErrors errors)

@@ -12,10 +12,10 @@ internal sealed class SettingFileReader(Func<string, string> read, Configuration
     public ConfigurationErrors Errors => errors;
 
     /// <summary>
-    /// Whether to skip reading certificates and keys. Set it if only their paths are needed, because the files may be readable only by
-    /// another user.
+    /// Whether to skip reading certificates and keys, and to accept a user without a password. Set it if only the paths and the user name
+    /// are needed, because the files may be readable only by another user.
     /// </summary>
-    public bool SkipsPem { get; init; }
+    public bool SkipsCredentials { get; init; }
 
     /// <summary>Whether to skip all files, so that settings are validated without the files that they reference.</summary>
     public bool SkipsAll { get; init; }

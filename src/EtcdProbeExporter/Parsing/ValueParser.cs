@@ -18,12 +18,12 @@ internal abstract record ValueParser(string Name)
     /// <summary>Whether the value is a secret, which is never printed in errors or by check-config.</summary>
     public bool IsSecret { get; init; }
 
-    /// <summary>A character that indicates that the value may contain a password, such as the @ in <c>user:password@host</c>.</summary>
-    public char? SecretMarker { get; init; }
+    /// <summary>Characters that indicate that the value may contain a secret, such as the @ in <c>user:password@host</c>.</summary>
+    public string SecretMarkers { get; init; } = "";
 
     /// <summary>Returns the value with its display text removed if it may contain a secret.</summary>
     public RawSetting Redact(RawSetting raw) =>
-        IsSecret || (SecretMarker is { } marker && raw.DisplayText?.Contains(marker) == true) ? raw with { DisplayText = null } : raw;
+        IsSecret || raw.DisplayText.AsSpan().ContainsAny(SecretMarkers) ? raw with { DisplayText = null } : raw;
 
     /// <summary>Returns the parse error, or null if the value can be parsed.</summary>
     public abstract string? GetParseError(RawSetting raw);

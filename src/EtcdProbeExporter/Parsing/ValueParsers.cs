@@ -32,6 +32,13 @@ internal static class ValueParsers
         IsSwitch = true,
     };
 
+    /// <summary>A <see cref="Switch"/> whose default depends on other settings.</summary>
+    public static readonly ValueParser<bool?> OptionalSwitch = new(Switch.Name, raw => Switch.Parse(raw))
+    {
+        Format = value => Switch.Format(value == true),
+        IsSwitch = true,
+    };
+
     /// <summary>A Boolean as Go programs read it from a file (go-yaml), including YAML 1.1 words such as yes and on.</summary>
     public static readonly ValueParser<bool> GoYamlSwitch = new(Switch.Name, raw => raw.Text switch
     {
@@ -55,8 +62,11 @@ internal static class ValueParsers
         _ => (null, "expected a DNS name such as etcd.example.com"),
     });
 
-    public static readonly ValueParser<string?> MetricsUrl =
-        new("url", raw => (raw.Text, MetricsUrlTemplate.Validate(raw.Text))) { SecretMarker = '@' };
+    public static readonly ValueParser<string?> MetricsUrl = new("url", raw => (raw.Text, MetricsUrlTemplate.Validate(raw.Text)))
+    {
+        Format = url => MetricsUrlTemplate.HideQuery(url!),
+        SecretMarkers = "@?",
+    };
 
     public static readonly ValueParser<int> Number = new("number", raw =>
         ParseWholeNumber(raw.Text) is { } number ? (number, null) : (0, "expected a whole number"));
@@ -72,7 +82,7 @@ internal static class ValueParsers
         _ => (null, "the URL must not contain credentials, a query or a fragment"),
     })
     {
-        SecretMarker = '@',
+        SecretMarkers = "@",
     };
 
     public static ValueParser<string?> Text(string name) => new(name, raw =>

@@ -75,7 +75,6 @@ public sealed class RunbookCommandTests
     [InlineData("--endpoints 10.1.0.1 --user root:hunter2", null, "this cluster requires authentication")]
     [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster requires authentication")]
     [InlineData("--config.file c.yml --cluster b", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
-    [InlineData("--config.file c.yml --cluster b", "a1", "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", "", "this cluster requires authentication")]
     public async Task Addresses_come_from_flags_variables_or_the_configuration_file(string flags, string? variable, string expected)
@@ -99,7 +98,7 @@ public sealed class RunbookCommandTests
             variables,
             path => path == "one.yml" ? $"clusters: [{cluster}]" : CaPem);
 
-        cli.Error.Should().BeEmpty();
+        cli.Error.Should().Be(host == "file" ? "warning: ETCDCTL_ENDPOINTS: ignored because the configuration file sets endpoints\n" : "");
         cli.Output.Should().Contain($"export ETCDCTL_ENDPOINTS=https://{host}:2379\n").And.Contain("export ETCDCTL_CACERT=/mine");
     }
 
@@ -115,7 +114,7 @@ public sealed class RunbookCommandTests
         var cli = await CliRun.RunAsync(
             $"runbook EtcdEndpointDown --config.file c.yml {flags}".TrimEnd(), variables, _ => $"clusters: [{clusters}]");
 
-        cli.Error.Should().BeEmpty();
+        cli.Error.Should().StartWith("warning: ETCDCTL_ENDPOINTS: ignored");
         cli.Output.Should().Contain("\n    export ETCDCTL_ENDPOINTS=file:2379\n").And.NotContain("10.9.9.9");
     }
 

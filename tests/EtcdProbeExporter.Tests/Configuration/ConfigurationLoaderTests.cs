@@ -113,7 +113,7 @@ public sealed class ConfigurationLoaderTests
             { "--web.config.file", "web.yml" },
             { "--web.enable-lifecycle", "maybe" },
         };
-        Dictionary<string, string> variables = new() { ["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "yes", ["ETCDCTL_CERT"] = "/missing" };
+        Dictionary<string, string> variables = new() { ["ETCDCTL_INSECURE_DISCOVERY"] = "yes", ["ETCDCTL_CERT"] = "/missing" };
 
         var result =
             TestConfigurationLoader.Load(flags, "clusters:\n  - endpoints: [a]\n    probe: { timeout: 0s, write: never }\n", variables);
@@ -121,7 +121,7 @@ public sealed class ConfigurationLoaderTests
         result.Configuration.Should().BeNull();
         result.Errors.Select(error => error.ToString()).Should().BeEquivalentTo(
             "--endpoints \"a:0\": the port must be a number from 1 to 65535",
-            "ETCDCTL_INSECURE_SKIP_TLS_VERIFY \"yes\": expected true or false",
+            "ETCDCTL_INSECURE_DISCOVERY \"yes\": expected true or false",
             "--probe.interval \"5\": the duration has no unit; use 5s or 5ms, for example",
             "--web.config.file \"web.yml\": no such file",
             "--web.listen-address \"nowhere\": expected an address such as :10379, 127.0.0.1:10379 or [::1]:10379",
@@ -139,14 +139,13 @@ public sealed class ConfigurationLoaderTests
     public void Single_cluster_flags_are_rejected_if_the_file_has_multiple_clusters()
     {
         const string yaml = "clusters:\n  - {name: a, endpoints: [a]}\n  - {name: b, endpoints: [b]}\n";
-        Dictionary<string, string> variables = new() { ["ETCDCTL_USER"] = "root:hunter2" };
 
-        var rejected = TestConfigurationLoader.Load(new Flags { { "--endpoints", "c" } }, yaml, variables);
+        var rejected = TestConfigurationLoader.Load(new Flags { { "--endpoints", "c" }, { "--user", "root:hunter2" } }, yaml);
         var allowed = TestConfigurationLoader.Load(new Flags { { "--probe.interval", "1s" } }, yaml);
 
         rejected.Errors.Select(error => error.ToString()).Should().Equal(
             "--endpoints: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file",
-            "ETCDCTL_USER: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file");
+            "--user: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file");
         allowed.Configuration!.Clusters.Should().OnlyContain(cluster => cluster.Probe.Interval == TimeSpan.FromSeconds(1));
     }
 

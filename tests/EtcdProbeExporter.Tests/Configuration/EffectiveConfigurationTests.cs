@@ -26,7 +26,6 @@ public sealed class EffectiveConfigurationTests
               - name: default
                 endpoints:
                   - http://127.0.0.1:2379
-                discovery_srv_insecure: true
                 discover: false
                 tls:
                   insecure_skip_verify: false

@@ -37,12 +37,11 @@ public sealed class PrecedenceTests
     };
 
     [Theory]
-    [InlineData(false, false, "file", false, 1)]
-    [InlineData(false, true, "variable", true, 1)]
-    [InlineData(true, false, "flag", false, 2)]
-    [InlineData(true, true, "flag", false, 2)]
-    public void Flags_override_variables_and_both_override_the_file(
-        bool withFlags, bool withVariables, string winner, bool insecure, int seconds)
+    [InlineData(false, false, "file", 1)]
+    [InlineData(false, true, "file", 1)]
+    [InlineData(true, false, "flag", 2)]
+    [InlineData(true, true, "flag", 2)]
+    public void Flags_override_the_file_and_both_override_etcdctl_variables(bool withFlags, bool withVariables, string winner, int seconds)
     {
         var cluster = TestConfigurationLoader.Load(withFlags ? Flags : null, Yaml, withVariables ? Variables : null).SingleCluster();
 
@@ -52,7 +51,6 @@ public sealed class PrecedenceTests
             CaFile = $"/pki/{winner}",
             CertFile = $"/pki/{winner}",
             KeyFile = $"/pki/{winner}",
-            InsecureSkipVerify = insecure,
         });
         cluster.Auth.Should().Be(winner == "file"
             ? new AuthConfiguration { Username = winner, PasswordFile = "/secret/file" }

@@ -94,7 +94,7 @@
 {{- end }}
 {{- if and ($etcd.auth).username (not $etcd.auth.existingSecret) }}{{ fail "etcd.auth.username requires etcd.auth.existingSecret" }}{{ end }}
 
-{{- /* Flags and variables override the file, so the checks of the file leave out what they set. */}}
+{{- /* Flags and variables override or complete the file, so the checks of the file leave out what they set. */}}
 {{- $overridden := list }}
 {{- range .Values.extraArgs }}
   {{- with regexFind "^--[^= ]+" . }}
@@ -136,6 +136,18 @@
 {{- range $prefix, $section := $sections }}
   {{- $values := dict }}
   {{- include "exporter.flatten" (list $values "" $section) }}
+  {{- range $variable := $.Values.extraEnv }}
+    {{- with get $catalog.etcdctlVariables (toString $variable.name) }}
+      {{- if and .isForOneCluster (gt (len (default list $file.clusters)) 1) }}
+        {{- fail (printf "extraEnv: the exporter ignores %s, because config has several clusters. Set it for each cluster" $variable.name) }}
+      {{- end }}
+      {{- range .overriddenBy }}
+        {{- if get $values . }}
+          {{- fail (printf "extraEnv: the exporter ignores %s, because its configuration file sets %s. Remove one of the two" $variable.name .) }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
   {{- range $path, $_ := $values }}{{ include "exporter.checkImageAccepts" (list $ $prefix $path) }}{{ end }}
   {{- /* Flattening drops an empty section, which an older image rejects too. */}}
   {{- if hasKey $section "rules" }}{{ include "exporter.checkImageAccepts" (list $ $prefix "rules.profile") }}{{ end }}

@@ -10,7 +10,7 @@ internal static class AuthSettings
         Anonymous, cluster => cluster.Auth ?? Anonymous, (cluster, auth) => cluster with { Auth = auth });
 
     public static readonly Setting Username = Group.Add(
-        "auth.username --user ETCDCTL_USER", ValueParsers.Text("name[:password]") with { SecretMarker = ':' },
+        "auth.username --user ETCDCTL_USER", ValueParsers.Text("name[:password]") with { SecretMarkers = ":" },
         "User name for etcd authentication. The exporter never prompts for a password.",
         auth => auth.Username.Length == 0 ? null : auth.Username, (auth, name) => auth with { Username = name ?? "" });
 
@@ -72,8 +72,9 @@ internal static class AuthSettings
     }
 
     /// <summary>Validates the authentication settings in combination. Without a user name, authentication is disabled.</summary>
-    public static ClusterConfiguration Validate(ClusterConfiguration cluster, RawSettings values, ConfigurationErrors errors)
+    public static ClusterConfiguration Validate(ClusterConfiguration cluster, RawSettings values, SettingFileReader files)
     {
+        var errors = files.Errors;
         var password = values[Password];
         var file = values[PasswordFile];
         if (password is { IsInFile: true } && file is not null)
@@ -95,6 +96,11 @@ internal static class AuthSettings
             }
 
             return cluster with { Auth = null };
+        }
+
+        if (files.SkipsCredentials)
+        {
+            return cluster;
         }
 
         if (passwordOrigin is null)

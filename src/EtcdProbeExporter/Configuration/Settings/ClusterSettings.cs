@@ -34,9 +34,10 @@ internal static class ClusterSettings
         cluster => cluster.DiscoverySrvName, (cluster, name) => cluster with { DiscoverySrvName = name }, defaultDescription: "none");
 
     public static readonly Setting DiscoverySrvInsecure = Group.Add(
-        "discovery_srv_insecure --insecure-discovery ETCDCTL_INSECURE_DISCOVERY", ValueParsers.Switch,
-        "Also probe SRV endpoints that do not use TLS. Set to false, with etcd's own CA, to protect the password from spoofed DNS.",
-        cluster => cluster.DiscoverySrvInsecure, (cluster, value) => cluster with { DiscoverySrvInsecure = value });
+        "discovery_srv_insecure --insecure-discovery ETCDCTL_INSECURE_DISCOVERY", ValueParsers.OptionalSwitch,
+        "Also probe SRV endpoints that do not use TLS. Unless this is set, they are ignored if a TLS option is set or the TLS record exists.",
+        cluster => cluster.DiscoverySrvInsecure, (cluster, value) => cluster with { DiscoverySrvInsecure = value },
+        defaultDescription: "true only without any TLS");
 
     public static readonly Setting Discover = Group.Add(
         "discover --discover --cluster", ValueParsers.Switch,
@@ -84,7 +85,7 @@ internal static class ClusterSettings
         cluster = RulesSettings.ReadValues(cluster, values, files);
         TlsSettings.Validate(cluster, values, files);
         cluster = ProbeSettings.Validate(cluster, values, files.Errors);
-        return AuthSettings.Validate(cluster, values, files.Errors);
+        return AuthSettings.Validate(cluster, values, files);
     }
 
     private static string? ValidatePattern(string text) => text switch

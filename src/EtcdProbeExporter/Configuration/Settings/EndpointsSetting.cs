@@ -11,7 +11,7 @@ internal sealed record RawEndpoint(RawSetting Address, RawSetting? Name = null, 
 /// can also be a mapping that describes one endpoint.
 /// </summary>
 internal sealed partial class EndpointsSetting(string names, string help)
-    : Setting<ClusterConfiguration>(names, ValueParsers.Text("list") with { SecretMarker = '@' }, help)
+    : Setting<ClusterConfiguration>(names, ValueParsers.Text("list") with { SecretMarkers = "@" }, help)
 {
     public static readonly string[] EndpointKeys = ["url", "name", "metrics_url"];
 
@@ -59,7 +59,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
                 : error);
             if (metricsUrl is not null)
             {
-                Reject(metricsUrl, MetricsUrlTemplate.Expand(metricsUrl.Text, parsed?.Host).Error);
+                Reject(ValueParsers.MetricsUrl.Redact(metricsUrl), MetricsUrlTemplate.Expand(metricsUrl.Text, parsed?.Host).Error);
             }
         }
 
@@ -116,7 +116,9 @@ internal sealed partial class EndpointsSetting(string names, string help)
         }
 
         var nameEntry = endpoint.Name is { } name ? $"name: {QuotedText.Quote(name)}, " : "";
-        var metricsUrlEntry = endpoint.MetricsUrl is { } url ? $", metrics_url: {QuotedText.Quote(url.ToString())}" : "";
+        var metricsUrlEntry = endpoint.MetricsUrl is { } url
+            ? $", metrics_url: {QuotedText.Quote(MetricsUrlTemplate.HideQuery(url.ToString()))}"
+            : "";
         return $"{{ {nameEntry}url: {QuotedText.Quote(endpoint.ToString())}{metricsUrlEntry} }}";
     }
 

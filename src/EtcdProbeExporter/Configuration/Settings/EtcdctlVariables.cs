@@ -9,7 +9,8 @@ namespace EtcdProbeExporter.Configuration.Settings;
 /// </summary>
 internal static class EtcdctlVariables
 {
-    private const string Prefix = "ETCDCTL_";
+    public const string Prefix = "ETCDCTL_";
+
     private const string InsecureTransportFlag = "--insecure-transport";
     private const string TokenFlag = "--auth-jwt-token";
 
@@ -39,13 +40,15 @@ internal static class EtcdctlVariables
         _ => null,
     };
 
+    /// <param name="ignoresToken">Whether the configuration file overrides a token, because it names a user or several clusters.</param>
     public static void Validate(
-        IEnumerable<string> names, Func<string, string?> getVariable, RawSettings commandLine, ConfigurationErrors errors)
+        IEnumerable<string> names, Func<string, string?> getVariable, RawSettings commandLine, bool ignoresToken, ConfigurationErrors errors)
     {
-        var present = names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal) && getVariable(name) is { Length: > 0 });
-        foreach (var name in present.Except(SupportedVariables).Order(StringComparer.Ordinal))
+        var unsupported = names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Except(SupportedVariables);
+        foreach (var name in unsupported.Where(name => getVariable(name) is { Length: > 0 }).Order(StringComparer.Ordinal))
         {
-            ValidateUnsupported(new RawSetting(FlagValueCleaner.Clean(getVariable(name)!), new SettingOrigin(name)), commandLine, errors);
+            var value = new RawSetting(FlagValueCleaner.Clean(getVariable(name)!), new SettingOrigin(name));
+            ValidateUnsupported(value, commandLine, ignoresToken, errors);
         }
 
         foreach (var setting in SettingCatalog.All)
@@ -59,7 +62,7 @@ internal static class EtcdctlVariables
         }
     }
 
-    private static void ValidateUnsupported(RawSetting value, RawSettings commandLine, ConfigurationErrors errors)
+    private static void ValidateUnsupported(RawSetting value, RawSettings commandLine, bool ignoresToken, ConfigurationErrors errors)
     {
         var name = value.Origin.Key[Prefix.Length..];
         var flag = "--" + name.ToLowerInvariant().Replace('_', '-');
@@ -76,7 +79,7 @@ internal static class EtcdctlVariables
             errors.AddWarning(
                 value.Origin, $"unrecognized environment variable{(nearest is null ? "" : $"; did you mean {Prefix}{nearest}?")}");
         }
-        else if (ChangesWhatIsProbed(flag, value, commandLine))
+        else if (ChangesWhatIsProbed(flag, value, commandLine, ignoresToken))
         {
             errors.Add(flag == TokenFlag ? value with { DisplayText = null } : value, hint);
         }
@@ -89,9 +92,9 @@ internal static class EtcdctlVariables
     /// <summary>
     /// Returns whether ignoring the variable would change what is probed. It would not if a supported setting overrides it.
     /// </summary>
-    private static bool ChangesWhatIsProbed(string flag, RawSetting value, RawSettings commandLine) => flag switch
+    private static bool ChangesWhatIsProbed(string flag, RawSetting value, RawSettings commandLine, bool ignoresToken) => flag switch
     {
-        TokenFlag => commandLine[AuthSettings.Username] is null,
+        TokenFlag => !ignoresToken && commandLine[AuthSettings.Username] is null,
         InsecureTransportFlag => ValueParsers.Switch.Parse(value) is (false, null) && !TlsSettings.HasAnyOption(commandLine)
             && UsesDefaultScheme(commandLine),
         _ => false,

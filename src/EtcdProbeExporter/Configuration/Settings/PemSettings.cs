@@ -46,7 +46,7 @@ internal sealed class PemSettings(RawSettings values, SettingFileReader files)
             return default;
         }
 
-        if (files.SkipsPem)
+        if (files.SkipsCredentials)
         {
             return default;
         }

@@ -129,6 +129,7 @@ internal sealed class Setting<TOwner, T>(
             return QuotedText.Quote(EffectiveConfiguration.SecretPlaceholder);
         }
 
-        return Path is not null && value is string text ? QuotedText.QuoteIfNeeded(text) : Parser.Format(value);
+        var text = Parser.Format(value);
+        return Path is not null && value is string ? QuotedText.QuoteIfNeeded(text) : text;
     }
 }

@@ -10,7 +10,7 @@ internal static class SettingCatalog
     /// <summary>The settings grouped by help heading, in the order used by the help page, docs/configuration.md and check-config.</summary>
     public static IReadOnlyList<HelpTopic> Topics { get; } =
     [
-        new("Endpoints and credentials, as in etcdctl (precedence: flag, environment, file):",
+        new("Endpoints and credentials, as in etcdctl (precedence: flag, file, environment):",
             [.. ClusterSettings.Group.All, .. TlsSettings.Group.All, .. AuthSettings.Group.All],
             "Except for --discover, these are rejected if the file has multiple clusters."),
         new("Configuration file:", ConfigurationFile.Group.All, "--config.check is an alias for the check-config subcommand."),

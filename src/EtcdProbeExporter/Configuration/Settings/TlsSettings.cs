@@ -41,12 +41,12 @@ internal static class TlsSettings
         new PemSettings(values.GetSection("tls"), files).Read();
         if (values[CertFile] is { IsEmptyFlag: false } cert && cluster.Tls.KeyFile is null)
         {
-            files.Errors.Add(cert, "the certificate requires a private key; set --key, ETCDCTL_KEY or tls.key_file");
+            files.Errors.Add(cert, $"the certificate requires a private key; set {ListNames(KeyFile, cert)}");
         }
 
         if (values[KeyFile] is { IsEmptyFlag: false } key && cluster.Tls.CertFile is null)
         {
-            files.Errors.Add(key, "the private key requires a certificate; set --cert, ETCDCTL_CERT or tls.cert_file");
+            files.Errors.Add(key, $"the private key requires a certificate; set {ListNames(CertFile, key)}");
         }
 
         if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is not { } plaintextEndpoint)
@@ -62,6 +62,10 @@ internal static class TlsSettings
                 : "has no effect because no endpoint of this cluster uses https");
         }
     }
+
+    // A variable cannot complete half a key pair in the file.
+    private static string ListNames(Setting missing, RawSetting given) =>
+        given.IsInFile ? $"{missing.Flag} or {missing.Path}" : $"{missing.Flag}, {missing.Variable} or {missing.Path}";
 
     private static IEnumerable<RawSetting> GetOptions(RawSettings values) => Group.All.SelectMany(setting =>
         values.GetValues(setting).Where(raw => setting.Parser.IsSwitch ? ValueParsers.Switch.Parse(raw).Value : !raw.IsEmptyFlag));

@@ -14,6 +14,8 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
     /// <summary>The maximum number of discovered endpoints. Real clusters are far smaller, so more records indicate a mistake.</summary>
     public const int MaxEndpoints = 256;
 
+    private const string PlaintextHint = "to probe them, set discovery_srv_insecure (--insecure-discovery) to true";
+
     /// <summary>The names of the records that have returned endpoints before.</summary>
     private readonly ConcurrentDictionary<string, bool> _recordsWithEndpoints = new();
 
@@ -47,14 +49,17 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
             return cluster;
         }
 
-        var error = SelectEndpoints(cluster, secure, plain, out var endpoints);
+        // DNS is not authenticated, so it must not be able to take the credentials off TLS, not even by withdrawing the TLS record.
+        var usesTls = cluster.Tls != new TlsConfiguration() || secure.HasHadEndpoints;
+        var allowsPlaintext = cluster.DiscoverySrvInsecure ?? !usesTls;
+        var error = SelectEndpoints(cluster, secure, plain, allowsPlaintext, out var endpoints);
         if (error is not null)
         {
             errors.Add(CreateError(error));
         }
-        else if (!cluster.DiscoverySrvInsecure && plain.Urls.Count > 0)
+        else if (!allowsPlaintext && plain.Urls.Count > 0)
         {
-            errors.AddWarning(CreateError($"ignoring endpoints without TLS: {string.Join(", ", plain.Urls)}"));
+            errors.AddWarning(CreateError($"ignoring endpoints without TLS: {string.Join(", ", plain.Urls)}; {PlaintextHint}"));
         }
         else if (cluster.Auth is not null && plain.Urls.Count > 0)
         {
@@ -70,13 +75,16 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
     /// Merges the lookup results with the configured endpoints. Returns an error if the endpoints cannot be determined, or null.
     /// </summary>
     private static string? SelectEndpoints(
-        ClusterConfiguration cluster, LookupResult secure, LookupResult plain, out IReadOnlyList<EndpointAddress> endpoints)
+        ClusterConfiguration cluster, LookupResult secure, LookupResult plain, bool allowsPlaintext,
+        out IReadOnlyList<EndpointAddress> endpoints)
     {
         endpoints = cluster.Endpoints;
+        LookupResult[] used = allowsPlaintext ? [secure, plain] : [secure];
+        List<string> urls = [.. used.SelectMany(result => result.Urls)];
         var isEmpty = secure.Urls.Count + plain.Urls.Count == 0;
 
         // As in etcdctl, one of the two records is enough. However, a failed lookup must not drop endpoints that were discovered earlier.
-        if (new[] { secure, plain }.FirstOrDefault(a => a.Error is not null && (isEmpty || a.HadEndpoints)) is { } failed)
+        if (Array.Find(used, result => result.Error is not null && (isEmpty || result.HasHadEndpoints)) is { } failed)
         {
             return $"SRV lookup failed: {failed.Error}";
         }
@@ -86,10 +94,9 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
             return $"no endpoints found in SRV records {secure.Record} and {plain.Record}";
         }
 
-        List<string> urls = [.. secure.Urls, .. cluster.DiscoverySrvInsecure ? plain.Urls : []];
         if (urls.Count == 0 && endpoints.Count == 0)
         {
-            return $"{plain.Record} lists only endpoints without TLS, which are ignored because discovery_srv_insecure (--insecure-discovery) is false";
+            return $"{plain.Record} lists only endpoints without TLS; {PlaintextHint}";
         }
 
         if (urls.Count > MaxEndpoints)
@@ -127,11 +134,11 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
                 _recordsWithEndpoints[record] = true;
             }
 
-            return new LookupResult(record, urls);
+            return new LookupResult(record, urls, _recordsWithEndpoints.ContainsKey(record));
         }
         catch (SrvLookupException e)
         {
-            return new LookupResult(record, []) { Error = e.Message, HadEndpoints = _recordsWithEndpoints.ContainsKey(record) };
+            return new LookupResult(record, [], _recordsWithEndpoints.ContainsKey(record)) { Error = e.Message };
         }
     }
 
@@ -167,12 +174,10 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
 
     /// <param name="Record">The record name that was queried.</param>
     /// <param name="Urls">The endpoint URLs in the record.</param>
-    private sealed record LookupResult(string Record, IReadOnlyList<string> Urls)
+    /// <param name="HasHadEndpoints">Whether the record has returned endpoints in this lookup or an earlier one.</param>
+    private sealed record LookupResult(string Record, IReadOnlyList<string> Urls, bool HasHadEndpoints)
     {
         /// <summary>The reason why the lookup failed, or null if it succeeded.</summary>
         public string? Error { get; init; }
-
-        /// <summary>For a failed lookup, whether the record has returned endpoints before.</summary>
-        public bool HadEndpoints { get; init; }
     }
 }

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Tests.Configuration.Settings;
 internal sealed record SettingSamples(string? Valid, string? OtherValid, string? Invalid, string? InvalidInFile = null)
 {
     // A base configuration in which any one setting can be changed independently.
-    private static readonly Dictionary<string, string> BaseValues = new()
+    public static readonly Dictionary<string, string> BaseValues = new()
     {
         ["endpoints"] = "https://background:1",
         ["tls.ca_file"] = "/pki/background",

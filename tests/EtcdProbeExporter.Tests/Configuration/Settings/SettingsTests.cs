@@ -81,11 +81,14 @@ public sealed class SettingsTests
 
     [Theory]
     [MemberData(nameof(SettingNamesWithSeveralSources))]
-    public void Flag_overrides_the_variable_and_both_override_the_file(string name)
+    public void Flag_comes_first_and_an_etcdctl_variable_comes_after_the_file(string name)
     {
         var setting = SettingSamples.FindSetting(name);
         var samples = SettingSamples.For(setting);
-        string[] sources = [.. new[] { setting.Flag, setting.Variable, setting.Path }.OfType<string>()];
+        string?[] order = IsEtcdctlVariable(setting.Variable)
+            ? [setting.Flag, setting.Path, setting.Variable]
+            : [setting.Flag, setting.Variable, setting.Path];
+        string[] sources = [.. order.OfType<string>()];
         foreach (var (upper, lower) in sources.SelectMany((upper, index) => sources.Skip(index + 1).Select(lower => (upper, lower))))
         {
             var merged = Load((setting, upper, samples.Valid!), (setting, lower, samples.OtherValid!));
@@ -202,6 +205,8 @@ public sealed class SettingsTests
         }));
     }
 
+    private static bool IsEtcdctlVariable(string? source) => source?.StartsWith(EtcdctlVariables.Prefix, StringComparison.Ordinal) == true;
+
     /// <summary>Gets all names that can set a setting: its flags, environment variables and key path.</summary>
     private static string[] GetSources(Setting setting) =>
     [
@@ -218,6 +223,13 @@ public sealed class SettingsTests
     private static (List<string> Arguments, Dictionary<string, string> Variables, string Yaml) BuildInputs(
         params (Setting Setting, string Source, string Value)[] given)
     {
+        // The base values that would override a given variable move from the file to flags.
+        var moved = given.Where(input => IsEtcdctlVariable(input.Source))
+            .SelectMany(input => EtcdctlPrecedence.GetOverridingSettings(input.Setting))
+            .Except(given.Select(input => input.Setting))
+            .Where(setting => SettingSamples.BaseValues.ContainsKey(setting.Name))
+            .Select(setting => (setting, setting.Flag!, SettingSamples.BaseValues[setting.Name]));
+        given = [.. given, .. moved];
         List<string> arguments = [.. given.Where(input => input.Source.StartsWith('-')).Select(input => $"{input.Source}={input.Value}")];
         if (given is [var only] && only.Setting == ShardSettings.Ordinal)
         {

@@ -41,12 +41,13 @@ public sealed class SrvDiscoveryTests
     [Fact]
     public async Task Tls_and_plaintext_records_produce_endpoints_in_a_stable_order()
     {
-        var first = await DiscoverAsync("{discovery_srv: example.com}");
+        const string Cluster = "{discovery_srv: example.com, discovery_srv_insecure: true}";
+        var first = await DiscoverAsync(Cluster);
         Array.Reverse(_records["_etcd-client-ssl._tcp.example.com"]);
 
         first.SingleCluster().Endpoints.Select(endpoint => endpoint.ToString()).Should().Equal(
             "https://m1.example.com:2379", "https://m2.example.com:2379", "http://plain.example.com:2380");
-        (await DiscoverAsync("{discovery_srv: example.com}")).SingleCluster().Should()
+        (await DiscoverAsync(Cluster)).SingleCluster().Should()
             .Be(first.SingleCluster(), "DNS servers rotate the record order");
     }
 
@@ -58,7 +59,7 @@ public sealed class SrvDiscoveryTests
             .SingleCluster();
 
         cluster.Endpoints.Select(endpoint => endpoint.Label).Should().Equal(
-            "m9:2379", "one", "m2.example.com:2379", "plain.example.com:2380");
+            "m9:2379", "one", "m2.example.com:2379");
     }
 
     [Fact]
@@ -100,14 +101,14 @@ public sealed class SrvDiscoveryTests
     [Fact]
     public async Task Failed_lookup_of_a_previously_resolved_record_is_an_error()
     {
-        (await DiscoverAsync("{discovery_srv: example.com}")).SingleCluster().Endpoints.Should().HaveCount(3);
+        (await DiscoverAsync("{discovery_srv: example.com}")).SingleCluster().Endpoints.Should().HaveCount(2);
         _failing.Add("_etcd-client-ssl._tcp.example.com");
 
         (await DiscoverAsync("{discovery_srv: example.com}")).Errors.Should().ContainSingle()
             .Which.ToString().Should().Contain("SRV lookup failed");
 
         _failing.Clear();
-        (await DiscoverAsync("{discovery_srv: example.com}")).SingleCluster().Endpoints.Should().HaveCount(3);
+        (await DiscoverAsync("{discovery_srv: example.com}")).SingleCluster().Endpoints.Should().HaveCount(2);
     }
 
     /// <summary>
@@ -118,7 +119,8 @@ public sealed class SrvDiscoveryTests
     {
         const string Secure = "discovery_srv_insecure: false";
         const string Events = "discovery_srv: example.com, discovery_srv_name: events";
-        var insecureAllowed = await DiscoverAsync("{discovery_srv: example.com, auth: {username: u, password: secret}}");
+        var insecureAllowed = await DiscoverAsync(
+            "{discovery_srv: example.com, discovery_srv_insecure: true, auth: {username: u, password: secret}}");
         var secureOnly = await DiscoverAsync($"{{discovery_srv: example.com, {Secure}, auth: {{username: u, password: secret}}}}");
         var plaintextOnly = await DiscoverAsync($"{{{Events}, {Secure}}}");
         var withConfigured = await DiscoverAsync($"{{endpoints: [a], {Events}, {Secure}}}");
@@ -131,6 +133,49 @@ public sealed class SrvDiscoveryTests
         TestConfigurationLoader.Load(
             new Flags { { "--discovery-srv", "a" } }, variables: new() { ["ETCDCTL_INSECURE_DISCOVERY"] = "false" }).SingleCluster()
             .DiscoverySrvInsecure.Should().BeFalse();
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("tls: {ca_file: /pki/ca}")]
+    public async Task Plaintext_record_is_ignored_by_default_if_a_TLS_record_exists(string options)
+    {
+        var result = await DiscoverAsync($"{{discovery_srv: example.com, {options}}}");
+
+        result.SingleCluster().Endpoints.Should().HaveCount(2).And.OnlyContain(endpoint => endpoint.IsTls);
+        result.Warnings.Should().ContainSingle().Which.Should().Match("*ignoring endpoints without TLS*discovery_srv_insecure*");
+    }
+
+    [Theory]
+    [InlineData("ca_file: /pki/ca")]
+    [InlineData("cert_file: /pki/a, key_file: /pki/a")]
+    [InlineData("server_name: etcd")]
+    [InlineData("insecure_skip_verify: true")]
+    public async Task With_a_TLS_option_a_plaintext_record_is_an_error_unless_it_is_allowed(string option)
+    {
+        var cluster = $"discovery_srv: example.com, discovery_srv_name: events, tls: {{{option}}}";
+
+        (await DiscoverAsync($"{{{cluster}}}")).Errors.Should().ContainSingle().Which.Message.Should().Contain("discovery_srv_insecure");
+        (await DiscoverAsync($"{{{cluster}, discovery_srv_insecure: true}}")).SingleCluster().Endpoints.Should().ContainSingle();
+    }
+
+    [Fact]
+    public async Task TLS_record_that_disappears_does_not_allow_plaintext()
+    {
+        await DiscoverAsync("{discovery_srv: example.com}");
+        _records.Remove("_etcd-client-ssl._tcp.example.com");
+
+        (await DiscoverAsync("{discovery_srv: example.com}")).Errors.Should().ContainSingle()
+            .Which.Message.Should().Contain("discovery_srv_insecure");
+    }
+
+    [Fact]
+    public async Task Failed_lookup_of_an_ignored_plaintext_record_is_not_an_error()
+    {
+        await DiscoverAsync("{discovery_srv: example.com}");
+        _failing.Add("_etcd-client._tcp.example.com");
+
+        (await DiscoverAsync("{discovery_srv: example.com}")).SingleCluster().Endpoints.Should().HaveCount(2);
     }
 
     [Theory]
