@@ -131,14 +131,11 @@
   {{- if has $name $names }}{{ fail (printf "%sname: another cluster is already named %q" $prefix $name) }}{{ end }}
   {{- $names = append $names $name }}
   {{- if not (or $hasEndpoints $cluster.endpoints $cluster.discovery_srv) }}{{ fail (printf "%sendpoints is required" $prefix) }}{{ end }}
-{{- end }}
-
-{{- range $prefix, $section := $sections }}
   {{- $values := dict }}
-  {{- include "exporter.flatten" (list $values "" $section) }}
+  {{- include "exporter.flatten" (list $values "" $cluster) }}
   {{- range $variable := $.Values.extraEnv }}
     {{- with get $catalog.etcdctlVariables (toString $variable.name) }}
-      {{- if and .isForOneCluster (gt (len (default list $file.clusters)) 1) }}
+      {{- if and .isForOneCluster (gt (len $file.clusters) 1) }}
         {{- fail (printf "extraEnv: the exporter ignores %s, because config has several clusters. Set it for each cluster" $variable.name) }}
       {{- end }}
       {{- range .overriddenBy }}
@@ -148,6 +145,11 @@
       {{- end }}
     {{- end }}
   {{- end }}
+{{- end }}
+
+{{- range $prefix, $section := $sections }}
+  {{- $values := dict }}
+  {{- include "exporter.flatten" (list $values "" $section) }}
   {{- range $path, $_ := $values }}{{ include "exporter.checkImageAccepts" (list $ $prefix $path) }}{{ end }}
   {{- /* Flattening drops an empty section, which an older image rejects too. */}}
   {{- if hasKey $section "rules" }}{{ include "exporter.checkImageAccepts" (list $ $prefix "rules.profile") }}{{ end }}
