@@ -98,8 +98,8 @@ internal sealed class ProbeRound(ClusterProber prober)
     private static async Task ProbeDataAsync(EndpointProber endpoint, Task statusTask, CancellationToken cancellationToken)
     {
         var dataProbes = endpoint.Probes.RemoveAll(o => o.Operation == ProbeOperation.Status);
-        Task[] others =
-            [endpoint.Endpoint.MemberList.PollAsync(cancellationToken), endpoint.DetectGatewayAsync(cancellationToken), statusTask];
+        var memberListTask = endpoint.Endpoint.MemberList.PollAsync(cancellationToken);
+        Task[] others = [memberListTask, endpoint.DetectGatewayAsync(cancellationToken), statusTask];
         await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(cancellationToken)), .. others]);
 
         // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
@@ -107,6 +107,12 @@ internal sealed class ProbeRound(ClusterProber prober)
         {
             await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(cancellationToken)));
             return;
+        }
+
+        // The member list's latency counts as network delay, so it must not include the first call's costs either.
+        if (await memberListTask)
+        {
+            await endpoint.Endpoint.MemberList.PollAsync(cancellationToken);
         }
 
         var optionalTask = Task.WhenAll(endpoint.OptionalProbes.Select(probe => probe.RunOnceAsync(cancellationToken)));
