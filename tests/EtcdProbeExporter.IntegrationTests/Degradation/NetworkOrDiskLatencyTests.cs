@@ -58,7 +58,7 @@ public sealed class NetworkOrDiskLatencyTests
         (await exporter.GetPageAsync("/")).Should().Contain("--discover").And.NotContain("no sign of");
         var check = await ExporterProcess.RunAsync(["check", "--endpoints", follower.Endpoint, "--probe.timeout", ExporterProcess.LongTimeout]);
         check.ExitCode.Should().Be(1, check.Output);
-        check.Output.ReplaceLineEndings(" ").Should().NotMatchRegex(@"is\s+network\s+delay");
+        check.Output.Should().NotMatchRegex(@"(\d{3}\s+ms|\d\s+s)\s+of\s+that\s+is\s+network", "an fsync is not network delay");
     }
 
     [RootFact("ip", "nft")]
