@@ -136,7 +136,7 @@ internal static class EndpointFindings
     private static string DescribeAlarm(EndpointSnapshot probes, AlarmKind kind, ClusterState state)
     {
         var members = probes.Status?.Alarms.Where(a => a.Kind == kind)
-            .Select(a => MemberNames.Format(a.MemberId, state.View.MemberList)).Distinct().ToList() ?? [];
+            .Select(a => MemberNames.Format(a, state.View.MemberList)).Distinct().ToList() ?? [];
         return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "reported by a rejected write";
     }
 

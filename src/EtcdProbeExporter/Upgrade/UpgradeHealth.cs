@@ -41,7 +41,7 @@ internal static class UpgradeHealth
 
     private static IEnumerable<UpgradeAdvice> CheckAlarms(ClusterState state) =>
         from alarm in state.View.Members.SelectMany(m => m.Status.Alarms).Distinct()
-        group MemberNames.Format(alarm.MemberId, state.View.MemberList) by alarm.Kind into raised
+        group MemberNames.Format(alarm, state.View.MemberList) by alarm.Kind into raised
         let members = DisplayFormat.JoinNames([.. raised])
         select UpgradeAdvice.Blocker(raised.Key == AlarmKind.NoSpace
             ? $"a NOSPACE alarm is active for {members}, so etcd rejects writes. Free space and disarm the alarm first"

@@ -227,6 +227,15 @@ public sealed class FindingsTests
         diagnosed.Findings.Should().Contain(f => f.Runbook == "EtcdAlarmNoSpace" && f.Text.Mentions("m1:2379", "NOSPACE", "for 2"));
     }
 
+    [Fact]
+    public void Alarm_without_a_member_ID_is_raised_for_the_cluster()
+    {
+        var alarmed = TestMembers.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.Corrupt, 0)] };
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState([TestClusters.CreateEndpoint(1, alarmed, 1)]));
+
+        diagnosed.Findings.Should().Contain(f => f.Text.Mentions("CORRUPT", "raised for the cluster"));
+    }
+
     [Theory]
     [InlineData(99, true, null)]
     [InlineData(100, true, Severity.Info)]

@@ -20,6 +20,10 @@ internal static class MemberNames
         return Format(member.Name, id, address, list);
     }
 
+    /// <summary>etcd raises an alarm with the member ID 0 if it cannot tell which member is at fault.</summary>
+    public static string Format(MemberAlarm alarm, IReadOnlyList<ClusterMember>? list) =>
+        alarm.MemberId == 0 ? "the cluster" : Format(alarm.MemberId, list);
+
     // A claim has no name if it was recorded before the member list had one.
     public static string Format(LeaderClaim leader, IReadOnlyList<ClusterMember>? list) =>
         leader.MemberName.Length > 0 ? Format(leader.MemberName, leader.MemberId, leader.Endpoint, list) : Format(leader.MemberId, list);

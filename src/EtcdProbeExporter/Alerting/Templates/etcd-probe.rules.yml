@@ -482,8 +482,8 @@ groups:
         annotations:
           summary: etcd cluster has a NOSPACE alarm.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ with or $labels.etcd_member $labels.alarm_member_id }} on member
-            {{ . }}{{ end }} and rejects all writes.
+            Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ with or $labels.etcd_member $labels.alarm_member_id }}{{ if ne . "0" }}
+            on member {{ . }}{{ end }}{{ end }} and rejects all writes.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: free
@@ -508,8 +508,8 @@ groups:
         annotations:
           summary: etcd cluster has a CORRUPT alarm.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ with or $labels.etcd_member $labels.alarm_member_id }} on member
-            {{ . }}{{ end }} and rejects all writes.
+            Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ with or $labels.etcd_member $labels.alarm_member_id }}{{ if ne . "0" }}
+            on member {{ . }}{{ end }}{{ end }} and rejects all writes.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: look
