@@ -52,7 +52,8 @@ etcd_print_settings() {
   if [ "$1" ]; then
     cat "/proc/$1/environ" "/proc/$1/cmdline" 2>/dev/null | tr '\0' '\n'
   elif etcd_is_pod; then
-    { cat $MANIFEST 2>/dev/null || cat $PARKED; } | sed -n '/^ *- --/p'
+    { cat $MANIFEST 2>/dev/null || cat $PARKED; } |
+      sed -nE '/^ *- ["'\'']?-/p; /^ *- name: .?ETCD_/ { N; s/.*name: (\S+)\s+value: */\1=/p }'
   else
     unit_property Environment
     unit_property EnvironmentFiles | cut -d' ' -f1 | xargs grep -hs '^ *[A-Z]' /dev/null
@@ -131,14 +132,27 @@ unit_can_write() {
     fail "etcd cannot write to $existing; if its volume is mounted, run: install -d -m 700 -o ${user:-root} $1"
 }
 
+# Fails if the member's next start would remove every other member. etcd ignores force-new-cluster only while the data directory is
+# empty (server/etcdserver/bootstrap.go), so a replaced member joins normally, and its next restart does the damage.
+etcd_check_not_forced() (
+  etcd_read_settings ""
+  settings=$(tr -d "\"'" <<<"$settings" | sed -E 's/(-force-new-cluster)(\s|$)/\1=true\2/g') # A flag without a value is true.
+  value=$(etcd_flag force-new-cluster)
+  [[ ${value,,} =~ ^(0|f|false|no|off|#.*)?$ ]] ||
+    fail "force-new-cluster is enabled, so a start would remove every other member. Delete it from etcd's flags, variables or" \
+      "configuration file. If this member has already run with it, see \"Start a member\" in the runbook MemberWillNotStart"
+)
+
 # Checks that this node can stop the member and start it again.
 etcd_check_node() {
   if etcd_is_pod; then
     pod_containers etcd >/dev/null || return
-    systemctl is-active kubelet >/dev/null || fail "the kubelet is not running"
+    systemctl is-active kubelet >/dev/null || fail "the kubelet is not running" || return
+    etcd_check_not_forced
     return
   fi
   [ "$(unit_property NeedDaemonReload)" = no ] || fail "the unit has changed; run: systemctl daemon-reload" || return
+  etcd_check_not_forced || return
   [ -w /etc/systemd/system ] || fail "cannot write to /etc/systemd/system" || return
   # unit_stop writes its drop-in after it stops etcd, so a full disk would leave the member down.
   (($(stat -f -c '%f * %S' /etc/systemd/system) >= 1024 * 1024)) || fail "free at least 1 MiB for /etc/systemd/system" || return
@@ -250,6 +264,16 @@ etcd_inspect() {
     fail "$1 has at most $keys application keys left, and $((found - keys)) keys were deleted. If that is plausible, set EXPECTED_KEYS=$keys"
 }
 
+# Fails if this node has data, and its row in $members has no client URL. A member publishes that URL when it first serves, so the data is
+# likely from before the other members were emptied or restored. Their revision cannot show that, because the probes keep raising it.
+etcd_check_has_served() {
+  local id
+  id=$(awk -F', ' -v peer="$peer" '$4 == peer && $5 == "" { print $1 }' <<<"$members")
+  [[ -z $id || ! -e $data/member/snap/db || ${DISCARD_MEMBER:-} == "$id" ]] ||
+    fail "$name has data, but has never served in the running cluster. It may hold the only copy; see the runbook EtcdDataRolledBack." \
+      "To give up this data, or to repeat an interrupted replacement, set DISCARD_MEMBER=$id"
+}
+
 # Fails if this node has application data that is newer than the cluster, which has then lost that data.
 etcd_check_not_ahead() {
   local own current
@@ -341,6 +365,8 @@ etcd_stop() {
 # Starts the member with the settings in its files.
 etcd_start() {
   etcd_unmanaged || return
+  etcd_is_pod || systemctl daemon-reload || return # The check must see an edited unit.
+  etcd_check_not_forced || return
   if etcd_is_pod; then pod_start etcd $MANIFEST $PARKED; else unit_start; fi
 }
 

@@ -21,7 +21,7 @@ internal static class StatefulSetSetup
         echo first >uid
         echo RollingUpdate >strategy
         echo 3 >updated
-        touch deleted pod.yaml
+        touch deleted pod.yaml template
         """);
 
     /// <summary>Creates the certificates and Secrets of Kamaji's chart, in which no pod has root's certificate.</summary>

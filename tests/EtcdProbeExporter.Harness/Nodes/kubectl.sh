@@ -6,6 +6,8 @@
 #   strategy   the type of the update strategy
 #   updated    the number of pods that match the template
 #   pod.yaml   the manifest of each pod
+#   template   the pod spec of the StatefulSet, as JSON
+#   configmap  the data of the ConfigMap named etcd, as JSON
 #   secrets/   the Secrets, as NAME/KEY
 #   deleted    the objects that were deleted, one per line
 #   calls      the arguments of every call
@@ -26,6 +28,8 @@ case $* in
   'get secret '*' -o go-template={{index .data "'*'" | base64decode}}') cat "$state/secrets/$3/$(cut -d'"' -f2 <<<"$5")" ;;
   'get statefulset etcd -o jsonpath={.metadata.uid}') cat $state/uid ;;
   'get statefulset etcd -o jsonpath={.metadata.uid} {.spec.serviceName} {.spec.replicas}') echo "$(cat $state/uid) etcd 3" ;;
+  'get configmap etcd --ignore-not-found -o jsonpath={.data}') cat $state/configmap ;;
+  'get statefulset etcd -o jsonpath={.spec.template.spec}') cat $state/template ;;
   'get statefulset etcd -o jsonpath={.spec.replicas}') echo 3 ;;
   'get statefulset etcd -o jsonpath={.spec.updateStrategy'*) cat $state/strategy ;;
   'get statefulset etcd -o jsonpath={.status.updatedReplicas}') cat $state/updated ;;

@@ -23,11 +23,24 @@ public sealed class RunbookClusterSelectionTests
     private const string UnrelatedEndpoint = "127.0.0.1:2379";
 
     [NodeFact]
-    public Task New_shell_does_not_compact_the_etcd_on_the_default_port() => AssertCompactionStopsAsync("");
+    public Task New_shell_does_not_compact_the_etcd_on_the_default_port() => AssertCompactionStopsAsync("", "EtcdAlarmNoSpace");
 
     [NodeFact]
     public Task Connected_shell_does_not_compact_its_earlier_cluster() =>
-        AssertCompactionStopsAsync($"export ETCDCTL_ENDPOINTS={UnrelatedEndpoint}");
+        AssertCompactionStopsAsync(
+            $"export ETCDCTL_ENDPOINTS={UnrelatedEndpoint}", "EtcdAlarmNoSpace", "EtcdDatabaseQuotaLow", "DatabaseSpace");
+
+    [NodeFact]
+    public async Task Backup_does_not_use_the_member_of_an_earlier_paste()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.InstallExporterAsync();
+        var page = await node.RunAsync("etcd-probe-exporter runbook EtcdBackupOld");
+
+        await node.PasteAsync(string.Join('\n', $"export ONE={UnrelatedEndpoint}", GetPrintedBlock(page), SaveSnapshot))
+            .StopsAsync("STOP: set ONE");
+    }
 
     [NodeFact]
     public async Task Members_listed_for_one_cluster_are_not_used_for_another()
@@ -107,18 +120,21 @@ public sealed class RunbookClusterSelectionTests
         (await node.PasteAsync(session).SucceedsAsync()).Should().EndWith("own-ca own-cert own-key\n");
     }
 
-    private static async Task AssertCompactionStopsAsync(string connection)
+    private static async Task AssertCompactionStopsAsync(string connection, params string[] runbooks)
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
         var reader = await AddReaderAsync(cluster);
-        var page = await PrintAsync(reader, "EtcdAlarmNoSpace", "full", connection);
+        foreach (var runbook in runbooks)
+        {
+            var page = await PrintAsync(reader, runbook, "full", connection);
 
-        var result = await reader.PasteAsync(string.Join('\n', connection, GetPrintedBlock(page), Compact));
+            var result = await reader.PasteAsync(string.Join('\n', connection, GetPrintedBlock(page), Compact));
 
-        (await reader.PasteAsync("etcdctl get known --rev 2")).Output.Should()
-            .EndWith("known\nold\n", "the history must be intact, and the paste printed {0}", result.Output);
-        result.Output.Should().Contain("STOP: ");
-        result.Succeeded.Should().BeFalse();
+            (await reader.PasteAsync("etcdctl get known --rev 2")).Output.Should()
+                .EndWith("known\nold\n", "the history must be intact, and the paste printed {0}", result.Output);
+            result.Output.Should().Contain("STOP: ");
+            result.Succeeded.Should().BeFalse();
+        }
     }
 
     /// <summary>Adds a node with the exporter's binary, and with an etcd of its own that has a history.</summary>

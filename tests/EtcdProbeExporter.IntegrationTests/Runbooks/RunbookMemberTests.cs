@@ -81,6 +81,45 @@ public sealed class RunbookMemberTests
         await StartAndExpectAsync(node, "waiting for a quorum");
     }
 
+    [NodeFact("openssl")]
+    public async Task Peer_URLs_changed_to_https_log_the_line_in_the_table_and_work_once_the_member_list_has_them()
+    {
+        const string Pem = "/etc/etcd/peer.pem";
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian]);
+        var (first, second) = (cluster.Nodes[0], cluster.Nodes[1]);
+        await first.RunAsync($"""
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=peer -keyout - \
+              -addext subjectAltName=IP:{first.Address},IP:{second.Address} >{SimulatedNode.SharedDirectory}/peer.pem
+            """);
+        foreach (var node in cluster.Nodes)
+        {
+            await node.RunAsync($"install -o etcd {SimulatedNode.SharedDirectory}/peer.pem {Pem}");
+            await node.ConfigureAsync(("peer-cert-file", Pem), ("peer-key-file", Pem), ("peer-trusted-ca-file", Pem));
+            await SetPeerUrlAsync(node, "https");
+            await node.StopEtcdAsync();
+        }
+
+        await first.StartEtcdAsync();
+        await StartAndExpectAsync(second, "from `http` to `https`");
+
+        await Task.WhenAll(cluster.Nodes.Select(node => SetPeerUrlAsync(node, "http")));
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, "etcd_stop && etcd_start").SucceedsAsync()));
+        await cluster.WaitUntilServingAsync(cluster.Nodes);
+        foreach (var node in cluster.Nodes)
+        {
+            var id = $"$(etcdctl member list | grep {node.PeerUrl} | cut -d, -f1)";
+            await node.RunAsync($"etcdctl member update {id} --peer-urls https://{node.Address}:2380");
+            await SetPeerUrlAsync(node, "https");
+            await cluster.PasteAsync(node, "etcd_stop && etcd_start").SucceedsAsync();
+            await cluster.WaitUntilServingAsync(cluster.Nodes);
+        }
+
+        (await first.RunAsync("etcdctl member list")).Should().Contain("https://", Exactly.Twice());
+
+        static Task SetPeerUrlAsync(SimulatedNode node, string scheme) => node.ConfigureAsync(
+            ("listen-peer-urls", $"{scheme}://{node.Address}:2380"), ("initial-advertise-peer-urls", $"{scheme}://{node.Address}:2380"));
+    }
+
     [NodeFact]
     public async Task Member_is_removed_only_once_it_is_gone_and_can_then_be_replaced()
     {
@@ -199,7 +238,7 @@ public sealed class RunbookMemberTests
     /// <summary>Starts etcd, waits for one of the log lines in the table rows with these causes, and stops etcd.</summary>
     private static async Task StartAndExpectAsync(SimulatedNode node, params string[] causes)
     {
-        var rows = ReadPage("MemberWillNotStart").Split('\n');
+        var rows = ReadPage("MemberWillNotStart").Split("## Find the cause")[1].Split('\n');
         var cells = causes.Select(cause => rows.Single(row => row.Contains(cause, StringComparison.Ordinal)).Split('|')[1]);
         var patterns = cells.SelectMany(cell => cell.Split('`').Where((_, i) => i % 2 == 1)).Select(line => $"-e '{line}'");
         await node.RunAsync($": >{node.Layout.LogFile}");

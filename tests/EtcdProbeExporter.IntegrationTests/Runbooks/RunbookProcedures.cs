@@ -31,7 +31,11 @@ internal static class RunbookProcedures
 
     public static string Restart => Find("Platforms", "is serving");
 
-    public static string NameMember => ReadBlocks("MemberWillNotStart").Single(block => block == "export MEMBER=m1");
+    public static string CheckBeforeStart => Find("MemberWillNotStart", "cluster ID %x");
+
+    public static string Start => ReadBlocks("MemberWillNotStart").Single(block => block == "etcd_start");
+
+    public static string NameMember => Find("MemberWillNotStart", "export MEMBER=");
 
     public static string Replace => Find("MemberWillNotStart", "has rejoined");
 
@@ -65,6 +69,10 @@ internal static class RunbookProcedures
     public static string NameLostMember => Find("MemberWillNotStart", "export LOST_MEMBER");
 
     public static string RemoveLostMember => Find("MemberWillNotStart", "has been removed");
+
+    public static string SelectCluster => ReadBlocks("DatabaseSpace").First();
+
+    public static string ShowSizesInUse => Find("DatabaseSpace", "dbSizeInUse");
 
     public static string SaveDatabase => Find("DatabaseSpace", "DB_MEMBERS=");
 
@@ -126,8 +134,10 @@ internal static class RunbookProcedures
 
     public static string ReadPage(string page) => File.ReadAllText(Path.Combine(Repository.Root, "rules/runbooks", page + ".md"));
 
-    public static IEnumerable<string> ReadBlocks(string page) => ReadPage(page).Split("```").Where((_, i) => i % 2 == 1)
-        .Select(Unindent);
+    /// <summary>Returns the page's blocks, with the first node in place of the placeholders that the reader replaces.</summary>
+    public static IEnumerable<string> ReadBlocks(string page) => ReadPage(page)
+        .Replace("=MEMBER_NAME", "=m1", StringComparison.Ordinal).Replace("=MEMBER_URL", "=10.0.0.1:2379", StringComparison.Ordinal)
+        .Split("```").Where((_, i) => i % 2 == 1).Select(Unindent);
 
     /// <summary>Returns whether the block calls a shell function, which only a member's node has.</summary>
     public static bool NeedsNode(string block) => Regex.IsMatch(block, @"(^|[ (])(etcd|apiserver)_[a-z]", RegexOptions.Multiline);

@@ -52,6 +52,39 @@ public sealed class RunbookStatefulSetTests
         (await cluster.Workstation!.RunAsync($"cat {State}/strategy")).Should().Be("RollingUpdate\n");
     }
 
+    [NodeFact("perl")]
+    public async Task Claims_are_kept_while_the_new_pod_would_be_forced_or_the_old_one_may_hold_the_only_copy()
+    {
+        await using var cluster = await NodeCluster.StartStatefulSetAsync();
+        var workstation = cluster.Workstation!;
+        var emptied = cluster.Nodes.Take(2).ToList();
+        await cluster.Nodes[2].RunAsync("etcdctl put known before");
+        await Task.WhenAll(cluster.Nodes.Select(node => node.StopEtcdAsync()));
+        await Task.WhenAll(emptied.Select(node => node.RunAsync($"rm -r {node.Layout.DataDirectory}; {node.Layout.StartCommand}")));
+        await cluster.WaitUntilServingAsync(emptied);
+        await PasteAsync(cluster, "etcd-2", PauseRollingUpdates).SucceedsAsync();
+        const string Volume = """{"volumes":[{"configMap":{"items":[{"key":"a","path":"a"}],"name":"etcd"},"name":"config"}]}""";
+        (string Template, string ConfigMap)[] forced =
+        [
+            ("""{"containers":[{"args":["--force-new-cluster"]}]}""", ""),
+            ("""{"containers":[{"env":[{"name":"ETCD_FORCE_NEW_CLUSTER","value":"true"}]}]}""", ""),
+            ("""{"containers":[{"envFrom":[{"configMapRef":{"name":"etcd"}}]}]}""", """{"ETCD_FORCE_NEW_CLUSTER":"1"}"""),
+            (Volume, """{"a":"name: etcd\nforce-new-cluster: true\n"}"""),
+        ];
+        foreach (var (template, configMap) in forced)
+        {
+            await workstation.RunAsync($"echo '{template}' >{State}/template; echo '{configMap}' >{State}/configmap");
+            await PasteAsync(cluster, "etcd-2", ReplacePod).StopsAsync("STOP: force-new-cluster is enabled");
+        }
+
+        await workstation.RunAsync($"sed -i s/true/false/ {State}/configmap");
+        var output = await PasteAsync(cluster, "etcd-2", ReplacePod).StopsAsync("STOP: etcd-2 has never served in the running cluster");
+        (await workstation.RunAsync($"cat {State}/deleted")).Should().BeEmpty();
+
+        await ReplaceAsync(cluster, $"etcd-2 {output.Split(", set ")[1].Trim()}").SucceedsAsync();
+        (await workstation.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
+    }
+
     /// <summary>A hung member keeps its peer connections open, so etcd's own check of the quorum allows the removal.</summary>
     [NodeFact("perl")]
     public async Task Naming_the_wrong_pod_changes_nothing_while_another_member_hangs()

@@ -79,6 +79,35 @@ public sealed class RunbookOrderTests
             .MatchRegex("(?s)#a-liveness-probe-stops-the-member.*etcdctl defrag");
 
     [Fact]
+    public void Free_disk_space_is_checked_before_a_defragmentation() =>
+        ReadSection("DatabaseSpace", "## Compact and defragment").Should().MatchRegex("(?s)more free space.*dbSizeInUse.*etcdctl defrag");
+
+    /// <summary>Other pages link to these sections, so the reader does not pass the top of the page.</summary>
+    [Theory]
+    [InlineData("## Find what fills the database")]
+    [InlineData("## Compact and defragment")]
+    [InlineData("## Disarm the alarm")]
+    public void Section_on_database_space_selects_the_cluster_first(string heading) =>
+        ReadSection("DatabaseSpace", heading).Split("```")[1].Should().StartWith("\nexport ETCDCTL_ENDPOINTS=");
+
+    [Fact]
+    public void Member_of_another_cluster_is_protected_before_its_address_is_corrected() =>
+        ReadSection("EtcdMemberListMismatch", "## Mitigation").Should().MatchRegex("another cluster.*EtcdSplitBrain.*Correct the address");
+
+    [Theory]
+    [InlineData("EtcdConsistencyViolation")]
+    [InlineData("EtcdDataRolledBack")]
+    [InlineData("EtcdDiskSpaceLow")]
+    [InlineData("EtcdDiskStalled")]
+    [InlineData("EtcdEndpointDown")]
+    [InlineData("EtcdMemberListMismatch")]
+    [InlineData("EtcdNoLeader")]
+    [InlineData("EtcdQuorumLost")]
+    [InlineData("EtcdSplitBrain")]
+    public void Mitigation_that_starts_a_member_links_to_the_checks(string page) =>
+        ReadPage(page).Split("## Mitigation")[1].Should().Contain("(MemberWillNotStart.md#start-a-member)");
+
+    [Fact]
     public void Configuration_file_is_named_before_the_ways_to_raise_the_quota() =>
         ReadSection("DatabaseSpace", "## Raise the quota").Split("\n|")[0].Should().Contain("`--config-file`");
 

@@ -1,0 +1,121 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Harness.Nodes;
+using EtcdProbeExporter.IntegrationTests.Support;
+using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
+
+namespace EtcdProbeExporter.IntegrationTests.Runbooks;
+
+/// <summary>Tests how the runbooks tell that a member must not start, and that their blocks then leave it and its data alone.</summary>
+public sealed class RunbookStartTests
+{
+    private const string Forced = "STOP: force-new-cluster is enabled";
+
+    private static readonly NodeLayout[] ThreeNodes = [NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian];
+
+    [NodeFact]
+    public Task Force_new_cluster_in_the_unit_or_its_variables_stops_every_start() => AssertForcedStartsStopAsync(
+        NodeLayout.Debian,
+        "/etc/default/etcd /etc/systemd/system/etcd.service",
+        """echo 'DAEMON_ARGS="--force-new-cluster"' >>/etc/default/etcd""",
+        """echo 'DAEMON_ARGS="-force-new-cluster --snapshot-count 5000"' >>/etc/default/etcd""",
+        "echo ETCD_FORCE_NEW_CLUSTER=1 >>/etc/default/etcd",
+        "echo Environment=ETCD_FORCE_NEW_CLUSTER=True >>/etc/systemd/system/etcd.service");
+
+    [NodeFact]
+    public Task Force_new_cluster_in_the_configuration_file_stops_every_start() =>
+        AssertForcedStartsStopAsync(NodeLayout.ConfigFile, "/etc/etcd/etcd.yml", "echo 'force-new-cluster: true' >>/etc/etcd/etcd.yml");
+
+    [NodeFact(Requirements.Kubernetes)]
+    public Task Force_new_cluster_in_the_manifest_stops_every_start() => AssertForcedStartsStopAsync(
+        NodeLayout.Kubeadm,
+        "/etc/kubernetes/etcd.yaml.stopped",
+        @"sed -i '/^    - etcd$/a\    - --force-new-cluster' /etc/kubernetes/etcd.yaml.stopped",
+        """sed -i '/^    image:/i\    env:\n    - name: ETCD_FORCE_NEW_CLUSTER\n      value: "true"' /etc/kubernetes/etcd.yaml.stopped""");
+
+    [NodeFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Members_that_a_forced_member_evicted_are_started_with_their_newer_data_and_it_is_replaced()
+    {
+        await using var cluster = await NodeCluster.StartAsync(ThreeNodes);
+        var forced = cluster.Nodes[2];
+        var others = cluster.Nodes.Take(2).ToList();
+        await forced.StopEtcdAsync();
+        await others[0].WaitUntilAsync("etcdctl put known newer");
+        await forced.ConfigureAsync(("force-new-cluster", "true"));
+        await forced.StartEtcdAsync();
+        var row = ReadRow("MemberWillNotStart", "on all members but one");
+        await Task.WhenAll(others.Select(node => node.WaitUntilAsync($"! pgrep -x etcd && journalctl -u etcd | grep -aF '{row[0]}'")));
+        await forced.WaitUntilAsync($"journalctl -u etcd | grep -aF '{row[2]}'");
+
+        await cluster.PasteAsync(forced, "etcd_stop").SucceedsAsync();
+        await Task.WhenAll(others.Select(node => cluster.PasteAsync(node, Start).SucceedsAsync()));
+        await cluster.WaitUntilServingAsync(others);
+        await cluster.PasteAsync(forced, "MEMBER=m3", Replace).StopsAsync(Forced);
+        await forced.ConfigureAsync(("force-new-cluster", "false"));
+        await cluster.ReplaceMemberAsync(forced, others);
+
+        (await forced.RunAsync("etcdctl get known")).Should().Be("known\nnewer\n");
+    }
+
+    /// <summary>The probes' own puts take the emptied members past the survivor's revision within a minute.</summary>
+    [NodeFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Survivor_of_an_emptied_majority_is_recognized_and_replaced_only_if_its_data_is_given_up()
+    {
+        await using var cluster = await NodeCluster.StartAsync(ThreeNodes);
+        var survivor = cluster.Nodes[0];
+        var emptied = cluster.Nodes.Skip(1).ToList();
+        await survivor.RunAsync("for key in a b c; do etcdctl put $key before; done");
+        await survivor.StopEtcdAsync();
+        await cluster.WaitUntilServingAsync(emptied);
+
+        var intact = await cluster.PasteAsync(survivor, CheckBeforeStart).SucceedsAsync();
+        intact.Should().ContainAll($"http://{survivor.Endpoint}", "\"Count\" : 3");
+        var clusterId = Regex.Match(intact, @"cluster ID (\w+)").Groups[1].Value;
+        var prefixes = string.Join('|', ReadRow("MemberWillNotStart", "last ran as a separate cluster"));
+        (await survivor.RunAsync("journalctl -u etcd")).Should().MatchRegex($@"({prefixes})\W+{clusterId}\b");
+
+        await Task.WhenAll(emptied.Select(node => node.StopEtcdAsync()));
+        await Task.WhenAll(emptied.Select(node => node.RunAsync($"rm -r {node.Layout.DataDirectory}; {node.Layout.StartCommand}")));
+        await cluster.WaitUntilServingAsync(emptied);
+        await emptied[0].RunAsync("for i in $(seq 5); do etcdctl put /etcd-probe/cluster $i; done");
+        await survivor.ConfigureAsync(("initial-cluster-state", "existing"));
+        string[] replacement = [$"ETCDCTL_ENDPOINTS={emptied[0].Endpoint}", NameMember, Replace];
+
+        (await cluster.PasteAsync(survivor, CheckBeforeStart).SucceedsAsync()).Should()
+            .Contain("\"Count\" : 1").And.NotContain($"http://{survivor.Endpoint}");
+        var output = await cluster.PasteAsync(survivor, replacement).StopsAsync("STOP: m1 has data, but has never served");
+
+        (await survivor.RunAsync($"ls {survivor.Layout.DataDirectory}")).Should().Be("member\n");
+        await cluster.PasteAsync(survivor, [Regex.Match(output, @"DISCARD_MEMBER=\w+").Value, .. replacement]).SucceedsAsync();
+    }
+
+    /// <param name="files">The files that the edits change.</param>
+    /// <param name="edits">The commands that each enable force-new-cluster.</param>
+    private static async Task AssertForcedStartsStopAsync(NodeLayout layout, string files, params string[] edits)
+    {
+        await using var cluster = await NodeCluster.StartAsync([layout]);
+        var node = cluster.Nodes[0];
+        await cluster.EtcdctlAsync(node, "put known before");
+        await cluster.EtcdctlAsync(node, "snapshot save /var/tmp/snapshot.db");
+        await node.StopEtcdAsync();
+        await node.RunAsync($"tar -cPf /var/tmp/settings.tar {files}");
+        string[] restore = [NameSnapshot, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}", Restore];
+
+        foreach (var edit in edits)
+        {
+            await node.RunAsync(edit);
+            await cluster.PasteAsync(node, Start).StopsAsync(Forced);
+            await cluster.PasteAsync(node, NameMember, Replace).StopsAsync(Forced);
+            await cluster.PasteAsync(node, restore).StopsAsync(Forced);
+            await node.RunAsync("tar -xPf /var/tmp/settings.tar");
+        }
+
+        (await node.IsEtcdRunningAsync()).Should().BeFalse();
+        (await node.RunAsync($"ls {layout.DataDirectory}")).Should().Be("member\n");
+        await node.ConfigureAsync(("force-new-cluster", "false"));
+        await cluster.PasteAsync(node, Start).SucceedsAsync();
+        await cluster.WaitUntilServingAsync(node);
+    }
+}
