@@ -621,8 +621,8 @@ groups:
     annotations:
       summary: etcd cluster has a NOSPACE alarm.
       description: >-
-        Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ with or $labels.etcd_member $labels.alarm_member_id }} on member
-        {{ . }}{{ end }} and rejects all writes.
+        Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ with or $labels.etcd_member $labels.alarm_member_id }}{{ if ne . "0" }} on
+        member {{ . }}{{ end }}{{ end }} and rejects all writes.
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdAlarmNoSpace'}[2m])" $labels.etcd_cluster | query) (printf "topk(1,
         etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database
@@ -655,8 +655,8 @@ groups:
     annotations:
       summary: etcd cluster has a CORRUPT alarm.
       description: >-
-        Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ with or $labels.etcd_member $labels.alarm_member_id }} on member
-        {{ . }}{{ end }} and rejects all writes.
+        Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ with or $labels.etcd_member $labels.alarm_member_id }}{{ if ne . "0" }} on
+        member {{ . }}{{ end }}{{ end }} and rejects all writes.
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdAlarmCorrupt'}[2m])" $labels.etcd_cluster | query)
         }}{{ .Labels.first_step }}{{ else }}Do not restart or defragment any member. Back up every member's data directory, then run etcdctl
