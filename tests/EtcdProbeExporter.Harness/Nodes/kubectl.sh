@@ -29,6 +29,7 @@ case $* in
   'get statefulset etcd -o jsonpath={.metadata.uid}') cat $state/uid ;;
   'get statefulset etcd -o jsonpath={.metadata.uid} {.spec.serviceName} {.spec.replicas}') echo "$(cat $state/uid) etcd 3" ;;
   'get configmap etcd --ignore-not-found -o jsonpath={.data}') cat $state/configmap ;;
+  'get statefulset etcd -o jsonpath={..configMap.name} '*) ! grep -q configMap $state/template || echo etcd ;;
   'get statefulset etcd -o jsonpath={.spec.template.spec}') cat $state/template ;;
   'get statefulset etcd -o jsonpath={.spec.replicas}') echo 3 ;;
   'get statefulset etcd -o jsonpath={.spec.updateStrategy'*) cat $state/strategy ;;
