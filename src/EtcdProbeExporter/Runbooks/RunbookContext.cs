@@ -78,6 +78,12 @@ internal sealed record RunbookContext
     /// <summary>The shell command with which <see cref="DoNow"/> ends, or null.</summary>
     public string? DoNowCommand { get; init; }
 
+    /// <summary>The section that does what <see cref="DoNow"/> says, or null.</summary>
+    public RunbookSection? DoNowSection { get; init; }
+
+    /// <summary>The ID, in hex, of the member to which a current step transfers leadership. Null if no step advises a transfer.</summary>
+    public string? Successor { get; init; }
+
     /// <summary>
     /// A notice that the alert may already be resolved, or the finding that suggests otherwise. Null if there is a problem that requires
     /// action or the cluster state is unknown.
@@ -109,6 +115,7 @@ internal sealed record RunbookContext
     {
         var state = diagnosis.State;
         var affected = state.FindEndpoint(endpoint);
+        var successor = diagnosis.Findings.Select(f => diagnosis.GetStep(f)?.Successor).FirstOrDefault(id => id is not null);
         var context = new RunbookContext
         {
             Cluster = state.Name,
@@ -120,6 +127,7 @@ internal sealed record RunbookContext
             Order = GetRollingOrder(state),
             InitialCluster = FormatInitialCluster(state),
             Exporter = exporter?.ToString().TrimEnd('/'),
+            Successor = successor is { } id ? EtcdId.Format(id) : null,
             Notice = GetNotice(diagnosis, affected),
         };
         return context.WithCredentials(configuration) with { HasForeignPaths = true };
@@ -129,6 +137,17 @@ internal sealed record RunbookContext
     public static string FormatChoices(IReadOnlyList<string> names) =>
         names.Count > MaxListedNames
             ? $"{string.Join(", ", names.Take(MaxListedNames))} and {names.Count - MaxListedNames} more" : DisplayFormat.JoinNames(names);
+
+    /// <summary>Returns a sentence that names the cluster, or says how to select one in a URL. Null if there is none to select.</summary>
+    public string? DescribeCluster()
+    {
+        if (Cluster is not null)
+        {
+            return $"This runbook is for cluster {Cluster}.";
+        }
+
+        return Choices.Count == 0 ? null : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {FormatChoices(Choices)}).";
+    }
 
     /// <summary>Returns a copy with the TLS paths and authentication settings of the local configuration.</summary>
     public RunbookContext WithCredentials(ClusterConfiguration? cluster) => cluster is null ? this : this with

@@ -82,8 +82,10 @@ internal sealed partial class RunbookHtmlWriter(HtmlBuilder html, RunbookSubstit
     /// <summary>Writes commands that can be copied individually or together. A script can only be copied as a whole.</summary>
     private void WriteCommands(IEnumerable<string> lines, bool isScript)
     {
-        html.AddLiteral("<div class=\"commands\"><button>Copy all</button>\n");
-        IEnumerable<(string, string?)> commands = isScript ? [(string.Join('\n', lines), null)] : lines.Select(CommandBlock.SplitComment);
+        List<(string Command, string? Comment)> commands =
+            isScript ? [(string.Join('\n', lines), null)] : [.. lines.Select(CommandBlock.SplitComment)];
+        html.AddLiteral("<div class=\"commands\">");
+        html.AddLiteral(commands.Exists(line => line.Command.Length > 0) ? "<button>Copy all</button>\n" : "\n");
         foreach (var (command, comment) in commands)
         {
             html.AddLiteral("<p>");

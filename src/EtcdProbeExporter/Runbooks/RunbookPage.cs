@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Runbooks;
 
@@ -23,8 +24,9 @@ internal static class RunbookPage
     public static string Render(Runbook runbook, RunbookSubstitutions values, string query)
     {
         var title = runbook.Alert is null ? runbook.Summary : runbook.Name;
-        var html = BeginPage(title);
+        var html = BeginPage(title, values.Context);
         html.Add($"<p class=\"ways\"><a href=\"../{query}\">Status</a> <a href=\"./{query}\">All runbooks</a></p>\n<h1>{title}</h1>\n");
+        WriteCluster(html, values.Context);
         if (runbook.Alert is not null)
         {
             html.Add($"<p>{values.Context.Wrong ?? runbook.Summary}</p>\n");
@@ -38,6 +40,11 @@ internal static class RunbookPage
         if (runbook.GetFirstStep(values) is { } step)
         {
             html.Add($"<section class=\"first\">\n<h2>{RunbookSteps.SectionTitle}</h2>\n<p>{step}</p>\n");
+            if (values.Context.DoNowSection is { } section)
+            {
+                html.Add($"<p><a href=\"{section.Page}{query}#{section.Anchor}\">{section.Page}: {section.FindHeading()}</a></p>\n");
+            }
+
             html.AddLiteral("<p><small><a href=\"#diagnosis\">Diagnosis</a> <a href=\"#mitigation\">Mitigation</a>");
 
             // A name alone can be an ordinary word, as in "Restore connectivity".
@@ -56,10 +63,11 @@ internal static class RunbookPage
 
     /// <summary>Renders the list of all runbooks.</summary>
     /// <param name="linkPrefix">The prefix for runbook links. It is empty if the list's URL ends with a slash.</param>
-    public static string RenderIndex(string query, string linkPrefix)
+    public static string RenderIndex(RunbookContext context, string query, string linkPrefix)
     {
-        var html = BeginPage("Runbooks");
+        var html = BeginPage("Runbooks", context);
         html.Add($"<p class=\"ways\"><a href=\"{(linkPrefix.Length > 0 ? "./" : "../")}{query}\">Status</a></p>\n<h1>Runbooks</h1>\n");
+        WriteCluster(html, context);
         foreach (var group in Runbook.All.OrderBy(runbook => runbook.Alert is null).ThenBy(runbook => runbook.Alert?.Severity)
             .GroupBy(runbook => GetHeading(runbook.Alert?.Severity)))
         {
@@ -75,6 +83,25 @@ internal static class RunbookPage
         return EndPage(html);
     }
 
+    /// <summary>Names the cluster, or links to the same page for each cluster that the reader can select.</summary>
+    private static void WriteCluster(HtmlBuilder html, RunbookContext context)
+    {
+        if (context.Cluster is { } cluster)
+        {
+            html.Add($"<p class=\"cluster-name\">Cluster <strong>{cluster}</strong></p>\n");
+        }
+        else if (context.Choices.Count > 0)
+        {
+            html.AddLiteral("<p class=\"request\">Select a cluster to fill in its addresses:");
+            foreach (var choice in context.Choices)
+            {
+                html.Add($" <a href=\"{RunbookLink.GetQuery(choice, endpoint: null)}\">{choice}</a>");
+            }
+
+            html.AddLiteral("</p>\n");
+        }
+    }
+
     private static string GetHeading(Severity? severity) => severity switch
     {
         null => "Shared procedures",
@@ -83,7 +110,8 @@ internal static class RunbookPage
         _ => "Other alerts",
     };
 
-    private static HtmlBuilder BeginPage(string title) => HtmlBuilder.BeginPage(title)
+    private static HtmlBuilder BeginPage(string title, RunbookContext context) => HtmlBuilder
+        .BeginPage(context.Cluster is null ? title : $"{title} ({context.Cluster})")
         .AddLiteral($"\n<style>{Style}</style>\n<style>{RunbookStyle}</style>\n</head>\n<body>\n<main class=\"runbook\">\n");
 
     private static string EndPage(HtmlBuilder html) =>

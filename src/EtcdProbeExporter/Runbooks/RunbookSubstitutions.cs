@@ -7,9 +7,9 @@ namespace EtcdProbeExporter.Runbooks;
 
 /// <summary>
 /// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands,
-/// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need
-/// it fail. The endpoints of a known cluster are the exception, because etcdctl would then reach whichever cluster the shell has selected.
-/// The reader lists them in a <see cref="MemberListVariable"/>.
+/// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out, with a placeholder for
+/// the example, and commands that need it fail. The endpoints of a known cluster are the exception, because etcdctl would then reach
+/// whichever cluster the shell has selected. The reader lists them in a <see cref="MemberListVariable"/>.
 /// </summary>
 internal sealed partial class RunbookSubstitutions
 {
@@ -97,7 +97,7 @@ internal sealed partial class RunbookSubstitutions
     {
         if (!line.StartsWith("export ", StringComparison.Ordinal))
         {
-            return [AdaptToSocket(PrepareCommand(line))];
+            return [AdaptToSocket(PrepareCommand(FillInSuccessor(line)))];
         }
 
         return IsEndpointsLine(line) ? [_memberList?.EndpointsLine ?? FillInExport(line), .. GetCredentialLines()] : [FillInExport(line)];
@@ -123,12 +123,25 @@ internal sealed partial class RunbookSubstitutions
 
     private static bool IsEndpointsLine(string line) => line.StartsWith($"export {EndpointsVariable}=", StringComparison.Ordinal);
 
+    /// <summary>An example could be taken for one of the reader's own members.</summary>
+    private static string HideExamples(string line) => ExampleValueRegex().Replace(line, example => example.Value switch
+    {
+        "prober" => "<user>",
+        ['m', var number] => $"<name{number}>",
+        var address => $"<host{address[^1]}>",
+    });
+
+    /// <summary>The ID goes into the command, because other blocks remove or promote the member that the variable names.</summary>
+    private string FillInSuccessor(string line) => Context.Successor is { } id && Shell.Quote(id) is { } quoted
+        ? line.Replace("move-leader \"${MEMBER_ID:?}\"", $"move-leader {quoted}", StringComparison.Ordinal)
+        : line;
+
     private string FillInExport(string line)
     {
         var assignments = AssignmentRegex().Matches(line);
         if (assignments.All(match => !_variables.ContainsKey(match.Groups["name"].Value)))
         {
-            return assignments.Any(match => ExampleValueRegex().IsMatch(match.Groups["value"].Value)) ? $"# {line}" : line;
+            return assignments.Any(match => ExampleValueRegex().IsMatch(match.Groups["value"].Value)) ? $"# {HideExamples(line)}" : line;
         }
 
         // The trailing comment only explains what to fill in, so it is removed.
@@ -214,7 +227,7 @@ internal sealed partial class RunbookSubstitutions
     private static partial Regex PlaceholderPhraseRegex();
 
     /// <summary>Matches the example addresses and names that the reader must replace.</summary>
-    [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b|^prober$")]
+    [GeneratedRegex(@"\b(10\.0\.0\.\d|node-1|m\d|prober)\b")]
     private static partial Regex ExampleValueRegex();
 
     /// <summary>Matches references to variables whose example values are not usable defaults.</summary>

@@ -46,6 +46,11 @@ internal sealed class RunbookTextFormatter
         var context = _values.Context;
         _text.Append(_runbook.Name).Append('\n');
         AppendText(context.Wrong ?? _runbook.Summary, "");
+        if (context.DescribeCluster() is { } cluster)
+        {
+            AppendText(cluster, "");
+        }
+
         if (context is { Wrong: null, Notice: { } notice })
         {
             AppendText(notice, "");
@@ -55,6 +60,10 @@ internal sealed class RunbookTextFormatter
         {
             _text.Append('\n').Append(RunbookSteps.SectionTitle).Append('\n');
             AppendText(step, "  ", context.DoNowCommand);
+            if (context.DoNowSection is { } section && section.FindHeading() is { } heading)
+            {
+                AppendText($"See \"{heading}\" in the runbook {section.Page}.", "  ");
+            }
         }
 
         AppendBlocks(_runbook.Blocks);

@@ -9,8 +9,10 @@ async function copy(text, from) {
     field.value = text;
     document.body.append(field);
     field.select();
-    document.execCommand("copy");
+    const isCopied = document.execCommand("copy");
     field.remove();
+    from.focus({ preventScroll: true });
+    if (!isCopied) return;
   }
   from.classList.add("copied");
   setTimeout(() => from.classList.remove("copied"), 1200);

@@ -5,6 +5,7 @@ using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing.Results;
 using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Reports.Text;
 
 namespace EtcdProbeExporter.StatusPage;
@@ -76,9 +77,9 @@ internal static class ClusterSection
                 html.Add($"<pre>{command}</pre>\n");
             }
 
-            var runbook = step.Runbook ?? step.Cause.Alert.Name;
-            var path = RunbookLink.GetPath(runbook, report.Name, step.Endpoint);
-            html.Add($"<p><a href=\"{path}\">{runbook} runbook</a></p>\n");
+            var section = RunbookSection.ForStep(step);
+            var path = RunbookLink.GetPath(section.Page, report.Name, step.Endpoint);
+            html.Add($"<p><a href=\"{path}#{section.Anchor}\">{section.Page} runbook: {section.FindHeading()}</a></p>\n");
         }
         else if (diagnosis.IsHealthy)
         {

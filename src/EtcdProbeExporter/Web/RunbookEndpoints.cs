@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Web;
 /// <summary>
 /// Serves the embedded runbooks and their index at <c>/runbooks/</c>, so that on-call engineers can read them without internet access. The
 /// <c>?cluster=</c> and <c>?endpoint=</c> parameters select the addresses that are filled in. Browsers receive HTML, and other clients
-/// receive plain text. <c>NAME.json</c> returns the cluster's <see cref="RunbookContext"/>, and <c>NAME.md</c> returns the original
+/// receive plain text. <c>NAME.json</c> returns the cluster's <see cref="RunbookContext"/>, and <c>NAME.md</c> returns
 /// Markdown.
 /// </summary>
 /// <param name="getAddress">Returns the address at which a request reached the exporter, or null if it is unknown.</param>
@@ -31,26 +31,36 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
                 context, StatusCodes.Status404NotFound, "runbook not found; see /runbooks/ for the list\n");
         }
 
+        var request = context.Request;
+        var values = new RunbookSubstitutions(CreateContext(name, request));
+        var query = RunbookLink.GetQuery(request.GetQueryValue("cluster") ?? values.Context.Cluster, request.GetQueryValue("endpoint"));
         switch (extension)
         {
             case ".md":
-                return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, markdown);
+                return HttpResponseExtensions.SendAsync(
+                    context, StatusCodes.Status200OK, RunbookMarkdownFormatter.Format(markdown, values, query));
             case ".json":
-                var json =
-                    JsonSerializer.SerializeToUtf8Bytes(CreateContext(name, context.Request), RunbookJsonContext.Default.RunbookContext);
+                var json = JsonSerializer.SerializeToUtf8Bytes(values.Context, RunbookJsonContext.Default.RunbookContext);
                 return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, json);
         }
 
-        if (PrefersHtml(context.Request))
+        if (!PrefersHtml(request))
         {
-            context.Response.Headers.ContentSecurityPolicy = RunbookPage.ContentSecurityPolicy;
-            return HttpResponseExtensions.SendAsync(
-                context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(RenderPage(name, context.Request)));
+            return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, Runbook.Find(name) is { } runbook
+                ? RunbookTextFormatter.Format(runbook, values, TextWidth)
+                : RunbookTextFormatter.FormatIndex());
         }
 
-        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, Runbook.Find(name) is { } runbook
-            ? RunbookTextFormatter.Format(runbook, new RunbookSubstitutions(CreateContext(name, context.Request)), TextWidth)
-            : RunbookTextFormatter.FormatIndex());
+        // The page's links would resolve below it. The redirect is relative too, because a proxy may serve the exporter under a prefix.
+        if (requested.Length > 0 && request.Path.Value!.EndsWith('/'))
+        {
+            context.Response.Redirect($"../{name}{query}");
+            return Task.CompletedTask;
+        }
+
+        context.Response.Headers.ContentSecurityPolicy = RunbookPage.ContentSecurityPolicy;
+        return HttpResponseExtensions.SendAsync(
+            context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(RenderPage(name, values, query, request)));
     }
 
     private static (string Name, string Extension) SplitExtension(string path) =>
@@ -67,17 +77,16 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             .Select(range => range.Quality ?? 1).DefaultIfEmpty(0).Max();
     }
 
-    private string RenderPage(string name, HttpRequest request)
+    private static string RenderPage(string name, RunbookSubstitutions values, string query, HttpRequest request)
     {
-        var query = RunbookLink.GetQuery(request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
         if (Runbook.Find(name) is { } runbook)
         {
-            return RunbookPage.Render(runbook, new RunbookSubstitutions(CreateContext(name, request)), query);
+            return RunbookPage.Render(runbook, values, query);
         }
 
         // Without a trailing slash, relative links in the index would resolve against the root instead of /runbooks/.
         var linkPrefix = request.Path.Value!.EndsWith("/runbooks", StringComparison.Ordinal) ? "runbooks/" : "";
-        return RunbookPage.RenderIndex(query, linkPrefix);
+        return RunbookPage.RenderIndex(values.Context, query, linkPrefix);
     }
 
     private RunbookContext CreateContext(string name, HttpRequest request)
@@ -91,8 +100,8 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             : reports.Where(r => hasSingleCluster || r.State.FindEndpoint(endpoint) is not null).ToList();
         if (matches is not [var report])
         {
-            List<string> choices = [.. reports.Select(r => r.Name)];
-            return new RunbookContext { Choices = choices, Notice = ExplainMissingCluster(cluster, choices) };
+            var notice = exporter.Shard.DescribeOtherOwner(cluster) is { } owner ? $"The endpoints are not filled in: {owner}." : null;
+            return new RunbookContext { Choices = [.. reports.Select(r => r.Name)], Notice = notice };
         }
 
         var finding = FindActiveFinding(report.Diagnosis, name, endpoint);
@@ -109,23 +118,12 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             Wrong = finding?.Text,
             DoNow = step?.Text,
             DoNowCommand = step?.Command,
+            DoNowSection = step is null ? null : RunbookSection.ForStep(step),
         };
     }
 
     private static FirstStep? FindAlertStep(Diagnosis diagnosis, string name, string? endpoint) =>
         Runbook.Find(name)?.Alert is { } alert ? ExplainedAlerts.FindStep(diagnosis, alert, endpoint ?? "") : null;
-
-    private string? ExplainMissingCluster(string? cluster, List<string> choices)
-    {
-        if (exporter.Shard.DescribeOtherOwner(cluster) is { } owner)
-        {
-            return $"The endpoints are not filled in: {owner}.";
-        }
-
-        return choices.Count == 0
-            ? null
-            : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {RunbookContext.FormatChoices(choices)}).";
-    }
 
     /// <summary>
     /// Returns the active finding for an alert, filtered by endpoint if one is given. Returns null unless exactly one matches.

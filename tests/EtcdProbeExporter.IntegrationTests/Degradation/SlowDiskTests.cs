@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
@@ -77,7 +78,14 @@ public sealed class SlowDiskTests
         await using var slowest = await leader.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(400));
 
         var step = await WaitForStepAsync("Transfer leadership to ");
-        await etcd.MoveLeaderAsync(followers.First(m => step.StartsWith($"Transfer leadership to {m.Name} ", StringComparison.Ordinal)));
+        var successor = followers.First(m => step.StartsWith($"Transfer leadership to {m.Name} ", StringComparison.Ordinal));
+        var id = ulong.Parse((await EtcdCluster.GetMemberIdAsync(successor))!, CultureInfo.InvariantCulture);
+        await Condition.EventuallyAsync(
+            () => exporter.GetPageAsync("/runbooks/EtcdWalFsyncSlow"),
+            page => page.Contains($"etcdctl move-leader {id:x} ", StringComparison.Ordinal),
+            Condition.Deadline,
+            "the runbook has the ID of the member that the step names");
+        await etcd.MoveLeaderAsync(successor);
         await WaitForStepAsync($"Move clients that are pinned to member {leader.Name} ");
 
         Task<string> WaitForStepAsync(string start) => Condition.EventuallyAsync(

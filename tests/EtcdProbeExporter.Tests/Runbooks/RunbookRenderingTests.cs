@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Encodings.Web;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Runbooks;
+using Markdig.Syntax;
 
 namespace EtcdProbeExporter.Tests.Runbooks;
 
@@ -116,6 +118,33 @@ public sealed class RunbookRenderingTests
             page.Should().MatchRegex(Order).And.MatchRegex(@"MEMBERS_\w+=", Exactly.Once()));
         FormatText("```\netcdctl alarm list\n```", context).Should().NotContain("MEMBERS_");
     }
+
+    [Fact]
+    public void Block_without_a_command_has_no_copy_button() =>
+        RenderPage("```\nexport ENDPOINT=10.0.0.1:2379\n```", new RunbookContext()).Should()
+            .Contain("export ENDPOINT=&lt;host1&gt;:2379").And.NotContain("<button>");
+
+    [Fact]
+    public void No_command_that_is_not_filled_in_shows_an_example_member() => Runbook.All
+        .SelectMany(runbook => runbook.Blocks.Descendants<CodeBlock>()).SelectMany(block => block.GetCommands())
+        .SelectMany(new RunbookSubstitutions(new RunbookContext()).ExpandCommand).Should()
+        .NotContain(line => Regex.IsMatch(line, @"=m\d\b|\betcd-\d\b|10\.0\.0\."));
+
+    [Fact]
+    public void Markdown_has_the_same_commands_as_the_page() => Runbook.All.Should().AllSatisfy(runbook =>
+    {
+        var values = new RunbookSubstitutions(CreateContext("`a` $1") with { Cluster = "prod", Endpoints = ["a:2379"], HasUsers = true });
+
+        var markdown = RunbookMarkdownFormatter.Format(ShippedFiles.FindRunbook(runbook.Name)!, values, "?cluster=prod");
+
+        MarkdownParser.Parse(markdown).Descendants<CodeBlock>().SelectMany(block => block.GetCommands()).Should()
+            .Equal(runbook.Blocks.Descendants<CodeBlock>().SelectMany(block => block.GetCommands()).SelectMany(values.ExpandCommand));
+    });
+
+    [Fact]
+    public void Cluster_name_stays_text_in_Markdown() => RunbookMarkdownFormatter
+        .Format("# A\n", new RunbookSubstitutions(new RunbookContext { Cluster = "[a](b)\n<i>" }), "")
+        .Should().Be("# A\n\nThis runbook is for cluster \\[a\\](b) \\<i\\>.\n");
 
     [Fact]
     public void Here_document_is_not_indented_in_the_terminal() =>

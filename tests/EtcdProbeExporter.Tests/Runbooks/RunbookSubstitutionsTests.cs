@@ -57,9 +57,10 @@ public sealed class RunbookSubstitutionsTests
 
     /// <summary>A pasted example would overwrite the reader's variable and send the next command to an unrelated host.</summary>
     [Theory]
-    [InlineData("export PEER=10.0.0.2 NIC=eth0     # the other member", "# export PEER=10.0.0.2 NIC=eth0     # the other member")]
-    [InlineData(ExportEndpointsLine, "# " + ExportEndpointsLine)]
-    [InlineData("export ENDPOINT=10.0.0.1:2379", "# export ENDPOINT=10.0.0.1:2379")]
+    [InlineData("export PEER=10.0.0.2 NIC=eth0     # the other member", "# export PEER=<host2> NIC=eth0     # the other member")]
+    [InlineData("export INITIAL_CLUSTER=m1=http://10.0.0.1:2380", "# export INITIAL_CLUSTER=<name1>=http://<host1>:2380")]
+    [InlineData("export ETCDCTL_ENDPOINTS=10.0.0.1:2379,10.0.0.2:2379", "# export ETCDCTL_ENDPOINTS=<host1>:2379,<host2>:2379")]
+    [InlineData("export ENDPOINT=10.0.0.1:2379", "# export ENDPOINT=<host1>:2379")]
     [InlineData("ETCDCTL_ENDPOINTS=$ENDPOINT etcdctl defrag", "ETCDCTL_ENDPOINTS=${ENDPOINT:?} etcdctl defrag")]
     [InlineData("export EXPORTER=127.0.0.1:10379", "export EXPORTER=127.0.0.1:10379")]
     [InlineData("export BACKUP=/var/tmp/etcd-now.db", "export BACKUP=/var/tmp/etcd-now.db")]

@@ -151,10 +151,10 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=unknown", "The first step depends on the cause")]
     [InlineData("/runbooks/EtcdDiskStalled?cluster=prod", "href=\"Platforms?cluster=prod#stop-and-start-a-member\"")]
     [InlineData("/runbooks/Platforms?cluster=prod", " id=\"stop-and-start-a-member\">")]
-    [InlineData("/runbooks/", "<a href=\"Platforms\">")]
+    [InlineData("/runbooks/", "<a href=\"Platforms?cluster=prod\">")]
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m2:2379", "export ENDPOINT=m2:2379</code>")]
-    [InlineData("/runbooks/", "<a href=\"EtcdDiskStalled\">")]
-    [InlineData("/runbooks", "<a href=\"runbooks/EtcdDiskStalled\">")]
+    [InlineData("/runbooks/", "<a href=\"EtcdDiskStalled?cluster=prod\">")]
+    [InlineData("/runbooks", "<a href=\"runbooks/EtcdDiskStalled?cluster=prod\">")]
     [InlineData("/runbooks/?cluster=prod", "<a href=\"EtcdDiskStalled?cluster=prod\">")]
     [InlineData("/runbooks/EtcdDiskStalled?cluster=%22%3E%3Cscript%3E", "?cluster=%22%3E%3Cscript%3E")]
     public async Task Runbook_is_served_as_HTML_to_browsers(string path, string content)
@@ -182,6 +182,39 @@ public sealed class RoutesTests : IAsyncDisposable
             .And.NotContain("{member}");
     }
 
+    [Theory]
+    [InlineData("/runbooks/EtcdEndpointWriteStalled", "href=\"Platforms?cluster=prod#stop-and-start-a-member\">Platforms: Stop")]
+    [InlineData("/runbooks/Restore", "Cluster <strong>prod</strong>")]
+    [InlineData("/runbooks/", "Cluster <strong>prod</strong>")]
+    [InlineData("/runbooks/Restore?endpoint=m2:2379", "href=\"./?cluster=prod&amp;endpoint=m2%3A2379\"")]
+    [InlineData("/runbooks/Restore?cluster=unknown", "<a href=\"?cluster=prod\">prod</a>")]
+    [InlineData("/runbooks/MemberWillNotStart?endpoint=m1:2379", "<code>export LOST_MEMBER=MEMBER_NAME</code>")]
+    public async Task Runbook_page_names_its_cluster_and_links_to_the_section_of_the_step(string path, string content)
+    {
+        using var response = await SendAsync("GET", path, ("Accept", "text/html"));
+
+        (await response.Content.ReadAsStringAsync()).Should().Contain(content);
+    }
+
+    [Fact]
+    public async Task Runbook_with_a_trailing_slash_redirects_to_where_its_links_resolve()
+    {
+        var response = await SendRawAsync(
+            "GET /runbooks/Restore/?cluster=prod HTTP/1.1\r\nHost: e\r\nAccept: text/html\r\nConnection: close\r\n\r\n");
+
+        response.Should().StartWith("HTTP/1.1 302").And.Contain("Location: ../Restore?cluster=prod\r\n");
+    }
+
+    [Fact]
+    public async Task Markdown_runbook_is_filled_in()
+    {
+        using var response = await SendAsync("GET", "/runbooks/EtcdEndpointWriteStalled.md?cluster=prod");
+
+        (await response.Content.ReadAsStringAsync()).Should().ContainAll(
+            "for cluster prod.", "**Do now:** Stop member m1", "(Platforms.md?cluster=prod#connect-with-etcdctl)",
+            "\nexport ETCDCTL_ENDPOINTS=m1:2379,m2:2379,m3:2379\n", "\nexport ENDPOINT=m1:2379\n").And.NotContain("10.0.0.");
+    }
+
     [Fact]
     public async Task Runbook_for_an_unknown_cluster_lists_the_available_clusters()
     {
@@ -189,7 +222,7 @@ public sealed class RoutesTests : IAsyncDisposable
 
         (await response.Content.ReadAsStringAsync()).Should()
             .Contain("?cluster=NAME to the URL to fill in the endpoints (available: prod).")
-            .And.Contain("    # export ETCDCTL_ENDPOINTS=10.0.0.1:2379,").And.NotContain("\n    export ETCDCTL_ENDPOINTS=");
+            .And.Contain("    # export ETCDCTL_ENDPOINTS=<host1>:2379,").And.NotContain("\n    export ETCDCTL_ENDPOINTS=");
     }
 
     [Theory]

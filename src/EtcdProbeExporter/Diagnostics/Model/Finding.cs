@@ -32,6 +32,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// </summary>
     public string? StepTemplate { get; init; }
 
+    /// <summary>The ID of the member to which <see cref="StepTemplate"/> transfers leadership, or null.</summary>
+    public ulong? Successor { get; init; }
+
     /// <summary>The resources that may still be the cause of slow requests, as a step names them. Null without the figures.</summary>
     public IReadOnlyList<string>? NotRuledOut { get; init; }
 

@@ -40,13 +40,15 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Evidence
     {
         var finding = Timeline.IsStale ? DescribeStaleEvidence() : Evidence.Finding;
         var impact = LastImpact is { } last && Timeline.Now - last.At < Timeline.QuietPeriod ? last.Impact : Impact.None;
+        var step = Evidence.Step?.Format(finding, window);
         return finding with
         {
             Level = consequences.Select(consequence => (Severity?)consequence.Level).Append(finding.Level).MostSevere()!.Value,
             Impact = impact,
             IsFault = impact != Impact.None && (Evidence.HasKnownCause || !Timeline.IsStale),
             Age = Timeline.Now - Timeline.Since,
-            StepTemplate = Evidence.Step?.Format(finding, window) ?? finding.StepTemplate,
+            StepTemplate = step?.Template ?? finding.StepTemplate,
+            Successor = step?.Successor,
         };
     }
 

@@ -28,15 +28,21 @@ internal sealed record SlowDiskStep(IReadOnlyList<string> SlowestEndpoints, bool
             MayBePausing: isMostlyFast && fsync.GetSeverity(metrics) == Severity.Warning && !metrics.HasLongFsync);
     }
 
-    public string Format(Finding finding, ClusterWindow window)
+    public (string Template, ulong? Successor) Format(Finding finding, ClusterWindow window)
     {
-        var sentences = MayBePausing ? [finding.GrownWork?.Check, CheckForPauses] : DescribeReliefAndRepair(finding, window);
-        return string.Join(' ', sentences.OfType<string>());
+        if (MayBePausing)
+        {
+            return (Join([finding.GrownWork?.Check, CheckForPauses]), null);
+        }
+
+        var relief = DiskRelief.Find(finding.DegradedEndpoints, SlowestEndpoints, window);
+        return (Join(DescribeReliefAndRepair(finding, relief)), relief.Successor?.Endpoint.LastMemberId);
     }
 
-    private IEnumerable<string?> DescribeReliefAndRepair(Finding finding, ClusterWindow window)
+    private static string Join(IEnumerable<string?> sentences) => string.Join(' ', sentences.OfType<string>());
+
+    private IEnumerable<string?> DescribeReliefAndRepair(Finding finding, DiskRelief relief)
     {
-        var relief = DiskRelief.Find(finding.DegradedEndpoints, SlowestEndpoints, window);
         if (relief.Successor is { } successor)
         {
             yield return $"Transfer leadership to {successor.Name} (etcdctl move-leader).";

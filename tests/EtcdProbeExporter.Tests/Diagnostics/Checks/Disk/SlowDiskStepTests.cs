@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.MemberMetrics;
+using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.MemberMetrics;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
@@ -28,6 +29,22 @@ public sealed class SlowDiskStepTests
 
         diagnosis.FirstStep!.Text.Should().Match(step);
         AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Be(diagnosis.FirstStep.Text);
+    }
+
+    [Theory]
+    [InlineData(0.8, 0.1, 0.001, "3", "transfer-leadership")]
+    [InlineData(0.04, 0.4, 0.04, "\"${MEMBER_ID:?}\"", "mitigation")]
+    public void Runbook_has_the_ID_of_the_successor_only_while_the_step_advises_the_transfer(
+        double leader, double second, double third, string argument, string anchor)
+    {
+        var diagnosis = _cluster.Run(60, Fsyncs(leader), Fsyncs(second), Fsyncs(third))[^1];
+        var values = new RunbookSubstitutions(RunbookContext.FromDiagnosis(diagnosis, null, null, null));
+
+        RunbookSection.ForStep(diagnosis.FirstStep!).Should().Be(new RunbookSection("EtcdWalFsyncSlow", anchor));
+        Format("EtcdWalFsyncSlow").Should().Contain($"etcdctl move-leader {argument} ").And.NotContain("MEMBER_ID=");
+        Format("EtcdMemberListMismatch").Should().Contain("member remove \"${MEMBER_ID:?}\"").And.NotContain("MEMBER_ID=");
+
+        string Format(string runbook) => RunbookTextFormatter.Format(Runbook.Find(runbook)!, values, 100);
     }
 
     [Theory]
