@@ -84,17 +84,19 @@ public sealed class RunbookMemberTests
     [NodeFact("openssl")]
     public async Task Peer_URLs_changed_to_https_log_the_line_in_the_table_and_work_once_the_member_list_has_them()
     {
-        const string Pem = "/etc/etcd/peer.pem";
+        const string Certificate = "/etc/etcd/peer.crt";
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian]);
         var (first, second) = (cluster.Nodes[0], cluster.Nodes[1]);
         await first.RunAsync($"""
-            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=peer -keyout - \
-              -addext subjectAltName=IP:{first.Address},IP:{second.Address} >{SimulatedNode.SharedDirectory}/peer.pem
+            cd {SimulatedNode.SharedDirectory}
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=peer -keyout peer.key -out peer.crt \
+              -addext subjectAltName=IP:{first.Address},IP:{second.Address}
             """);
         foreach (var node in cluster.Nodes)
         {
-            await node.RunAsync($"install -o etcd {SimulatedNode.SharedDirectory}/peer.pem {Pem}");
-            await node.ConfigureAsync(("peer-cert-file", Pem), ("peer-key-file", Pem), ("peer-trusted-ca-file", Pem));
+            await node.RunAsync($"install -o etcd -t /etc/etcd {SimulatedNode.SharedDirectory}/peer.*");
+            await node.ConfigureAsync(
+                ("peer-cert-file", Certificate), ("peer-key-file", "/etc/etcd/peer.key"), ("peer-trusted-ca-file", Certificate));
             await SetPeerUrlAsync(node, "https");
             await node.StopEtcdAsync();
         }
@@ -238,7 +240,7 @@ public sealed class RunbookMemberTests
     /// <summary>Starts etcd, waits for one of the log lines in the table rows with these causes, and stops etcd.</summary>
     private static async Task StartAndExpectAsync(SimulatedNode node, params string[] causes)
     {
-        var rows = ReadPage("MemberWillNotStart").Split("## Find the cause")[1].Split('\n');
+        var rows = ReadPage("MemberWillNotStart").Split("## Find the cause")[1].Split("\n## ")[0].Split('\n');
         var cells = causes.Select(cause => rows.Single(row => row.Contains(cause, StringComparison.Ordinal)).Split('|')[1]);
         var patterns = cells.SelectMany(cell => cell.Split('`').Where((_, i) => i % 2 == 1)).Select(line => $"-e '{line}'");
         await node.RunAsync($": >{node.Layout.LogFile}");
