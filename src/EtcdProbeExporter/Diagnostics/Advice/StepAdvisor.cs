@@ -65,8 +65,8 @@ internal static class StepAdvisor
 
         // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
         proposed ??= UndeterminedStep.Find(finding, cause, state, largestChange) ?? cause.StepTemplate;
-        return step.WithText(proposed, state).ExceptSplitMembers(state.View)
-            with { Runbook = cause.StepRunbook, Successor = finding.Successor };
+        step = step with { Successor = finding.Successor };
+        return step.WithText(proposed, state).ExceptSplitMembers(state.View) with { Runbook = cause.StepRunbook };
     }
 
     /// <summary>A step that starts whichever member is down must name those that stay down.</summary>
