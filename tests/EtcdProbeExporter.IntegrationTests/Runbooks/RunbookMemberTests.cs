@@ -74,11 +74,56 @@ public sealed class RunbookMemberTests
         await leader.WaitUntilAsync($"etcdctl member add {node.Name} --peer-urls {node.PeerUrl}");
         await StartAndExpectAsync(node, "was removed", "was added again");
 
-        await cluster.ReplaceMemberAsync(node, others);
+        // The failed start left a database, and the member has never served under its new ID.
+        await node.ConfigureAsync(("initial-cluster-state", "existing"));
+        string[] replacement = [$"ETCDCTL_ENDPOINTS={string.Join(',', others.Select(n => n.Endpoint))}", $"MEMBER={node.Name}", Replace];
+        var refusal = await cluster.PasteAsync(node, replacement).StopsAsync("has data, but has never served");
+        await cluster.PasteAsync(node, [Regex.Match(refusal, @"DISCARD_MEMBER=\w+").Value, .. replacement]).SucceedsAsync();
 
         (await cluster.EtcdctlAsync(node, "get known")).Should().Be("known\nbefore\n");
         await Task.WhenAll(cluster.Nodes.Select(n => n.StopEtcdAsync()));
         await StartAndExpectAsync(node, "waiting for a quorum");
+    }
+
+    [NodeFact("openssl")]
+    public async Task Peer_URLs_changed_to_https_log_the_line_in_the_table_and_work_once_the_member_list_has_them()
+    {
+        const string Certificate = "/etc/etcd/peer.crt";
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian]);
+        var (first, second) = (cluster.Nodes[0], cluster.Nodes[1]);
+        await first.RunAsync($"""
+            cd {SimulatedNode.SharedDirectory}
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=peer -keyout peer.key -out peer.crt \
+              -addext subjectAltName=IP:{first.Address},IP:{second.Address}
+            """);
+        foreach (var node in cluster.Nodes)
+        {
+            await node.RunAsync($"install -o etcd -t /etc/etcd {SimulatedNode.SharedDirectory}/peer.*");
+            await node.ConfigureAsync(
+                ("peer-cert-file", Certificate), ("peer-key-file", "/etc/etcd/peer.key"), ("peer-trusted-ca-file", Certificate));
+            await SetPeerUrlAsync(node, "https");
+            await node.StopEtcdAsync();
+        }
+
+        await first.StartEtcdAsync();
+        await StartAndExpectAsync(second, "from `http` to `https`");
+
+        await Task.WhenAll(cluster.Nodes.Select(node => SetPeerUrlAsync(node, "http")));
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, "etcd_stop && etcd_start").SucceedsAsync()));
+        await cluster.WaitUntilServingAsync(cluster.Nodes);
+        foreach (var node in cluster.Nodes)
+        {
+            var id = $"$(etcdctl member list | grep {node.PeerUrl} | cut -d, -f1)";
+            await node.RunAsync($"etcdctl member update {id} --peer-urls https://{node.Address}:2380");
+            await SetPeerUrlAsync(node, "https");
+            await cluster.PasteAsync(node, "etcd_stop && etcd_start").SucceedsAsync();
+            await cluster.WaitUntilServingAsync(cluster.Nodes);
+        }
+
+        (await first.RunAsync("etcdctl member list")).Should().Contain("https://", Exactly.Twice());
+
+        static Task SetPeerUrlAsync(SimulatedNode node, string scheme) => node.ConfigureAsync(
+            ("listen-peer-urls", $"{scheme}://{node.Address}:2380"), ("initial-advertise-peer-urls", $"{scheme}://{node.Address}:2380"));
     }
 
     [NodeFact]
@@ -199,7 +244,7 @@ public sealed class RunbookMemberTests
     /// <summary>Starts etcd, waits for one of the log lines in the table rows with these causes, and stops etcd.</summary>
     private static async Task StartAndExpectAsync(SimulatedNode node, params string[] causes)
     {
-        var rows = ReadPage("MemberWillNotStart").Split('\n');
+        var rows = ReadPage("MemberWillNotStart").Split("## Find the cause")[1].Split("\n## ")[0].Split('\n');
         var cells = causes.Select(cause => rows.Single(row => row.Contains(cause, StringComparison.Ordinal)).Split('|')[1]);
         var patterns = cells.SelectMany(cell => cell.Split('`').Where((_, i) => i % 2 == 1)).Select(line => $"-e '{line}'");
         await node.RunAsync($": >{node.Layout.LogFile}");

@@ -67,7 +67,7 @@ internal static class StepAdvisor
 
         // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
         proposed ??= UndeterminedStep.Find(finding, cause, state, largestChange) ?? cause.StepTemplate;
-        return step.WithText(proposed, state);
+        return step.WithText(proposed, state) with { Successor = finding.Successor };
     }
 
     /// <summary>A notification carries only one step. One that starts whichever member is down names those that stay down.</summary>
