@@ -238,7 +238,7 @@ internal sealed record RunbookContext
         Address = FormatAddress(endpoint),
         Node = endpoint.IsLoopback ? endpoint.Name ?? endpoint.Host : endpoint.Host,
         Member = endpoint.Name ?? "",
-        Metrics = MetricsUrlTemplate.Resolve(cluster, endpoint).ToString(),
+        Metrics = MetricsUrlTemplate.HideQuery(MetricsUrlTemplate.Resolve(cluster, endpoint).ToString()),
         MetricsSocket = MetricsUrlTemplate.GetSocket(cluster, endpoint)?.Path,
     };
 

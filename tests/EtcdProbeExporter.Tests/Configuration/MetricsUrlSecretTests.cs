@@ -16,4 +16,15 @@ public sealed class MetricsUrlSecretTests
 
         (cli.Output + cli.Error).Should().Contain(expected).And.NotContain("hunter2");
     }
+
+    [Fact]
+    public async Task Runbook_shows_no_query()
+    {
+        var cli = await CliRun.RunAsync(
+            "runbook EtcdDiskStalled --config.file c.yml --endpoint a:2379",
+            [],
+            _ => "clusters: [{endpoints: [a], metrics_url: 'http://{host}:2381/metrics?token=hunter2'}]");
+
+        cli.Output.Should().Contain("http://a:2381/metrics?<secret>").And.NotContain("hunter2");
+    }
 }
