@@ -14,7 +14,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmCorrupt
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: '0' }
+          - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod, alarm_member_id: '0' }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
               description: "Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."

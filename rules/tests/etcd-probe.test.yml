@@ -600,7 +600,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
+              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Defragment only with free disk space for the size in use. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
@@ -625,7 +625,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
+              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Defragment only with free disk space for the size in use. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"

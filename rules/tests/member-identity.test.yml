@@ -195,7 +195,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
+              description: "Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Defragment only with free disk space for the size in use. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
