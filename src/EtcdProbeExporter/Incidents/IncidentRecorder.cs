@@ -52,6 +52,9 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 
     public string Cluster => cluster;
 
+    /// <summary>Completes once the history of earlier processes is restored. Evaluations are not recorded until then.</summary>
+    public Task Restoring { get; set; } = Task.CompletedTask;
+
     /// <summary>The most recent events, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
 
@@ -95,7 +98,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         }
     }
 
-    /// <summary>Restores the history that an earlier process wrote. Call this before any other method.</summary>
+    /// <summary>Restores the history that an earlier process wrote. Call this before an evaluation is recorded.</summary>
     /// <param name="firstSeen">The start of the period that the journal covers. If null, the time of the first event is used.</param>
     public void Restore(
         IReadOnlyList<TimelineEvent> events, IReadOnlyList<Incident> incidents, DateTimeOffset lastSeen, DateTimeOffset? firstSeen = null)
@@ -104,7 +107,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         {
             _events = [.. events.TakeLast(MaxEvents)];
             _closedIncidents = [.. incidents.Where(i => i.Ended is not null).TakeLast(Incident.MaxRetained)];
-            _tracker = _tracker with { Incident = incidents.LastOrDefault(i => i.Ended is null) };
+            _tracker = _tracker.Restore(incidents);
             _exporterDownSince = lastSeen;
             _observedSince = firstSeen ?? (events.Count > 0 ? events[0].At : lastSeen);
         }
@@ -155,7 +158,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         lock (_lock)
         {
             _endpoints = probes.Endpoints;
-            if (_previous is not null || probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
+            if (_previous is not null || (probes.IsFirstRoundComplete && Restoring.IsCompleted))
             {
                 RecordChanges(diagnosis, time.Now());
             }
@@ -166,7 +169,6 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
     {
         var state = diagnosis.State;
         var elapsed = _previous is null ? TimeSpan.Zero : now - _evaluatedAt;
-        var totalElapsed = GetTotalElapsed(state, now, elapsed);
         var events = new List<TimelineEvent>();
         var clockJump = _evaluatedAt > Instant.Origin && _exporterDownSince is null
             ? state.TakenAt - _takenAt - (now - _evaluatedAt)
@@ -186,6 +188,11 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
                 {
                     NothingKnownSince = downSince,
                 });
+            _tracker = _tracker.ResumeAfterDowntime(diagnosis, downSince);
+            if (_tracker.Incident is { Ended: not null })
+            {
+                WriteIncident(state.TakenAt, now);
+            }
         }
 
         if (elapsed > PauseThreshold)
@@ -204,21 +211,14 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
             ? TimelineEventFactory.FromInitialState(diagnosis, ongoingFaults.Select(fault => fault.Endpoint).OfType<string>())
             : TimelineEventFactory.FromChanges(_previous, diagnosis);
         events.AddRange(clusterEvents);
-        var writes = _tracker.IsOpen ? _writes : _recentWrites.Sum.Add(_writes);
-        var delta = new EvaluationDelta(events, elapsed, writes)
-        {
-            EarlierEvents = _events,
-            TotalElapsed = totalElapsed.AtLeast(TimeSpan.Zero),
-        };
         var previousIncident = _tracker.Incident;
-        _tracker = _exporterDownSince is null ? _tracker.Update(diagnosis, delta) : _tracker.UpdateAfterDowntime(diagnosis, delta);
-        if (_tracker.IsOpen)
+        _tracker = _tracker.Update(diagnosis, new EvaluationDelta(events, elapsed) { EarlierEvents = _events });
+        _recentWrites.Add(_writes, state.TakenAt);
+
+        // Writes during the recovery period count only if a fault follows.
+        if (_tracker.Incident is { } incident && (incident.RecoveredAt is null || previousIncident is { RecoveredAt: null }))
         {
-            _recentWrites.Clear();
-        }
-        else
-        {
-            _recentWrites.Add(_writes, now);
+            _tracker = _tracker with { Incident = incident with { Cost = incident.Cost.Add(_recentWrites.Take(incident.Began)) } };
         }
 
         _previous = diagnosis;
@@ -232,24 +232,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
             events.ForEach(timelineEvent => write(new JournalLine { At = state.TakenAt, Event = timelineEvent }));
         }
 
-        if (_tracker.PreviousIncident is { } closed)
-        {
-            write(new JournalLine { At = state.TakenAt, Incident = closed });
-            _closedIncidents = [.. _closedIncidents.Add(closed).TakeLast(Incident.MaxRetained)];
-        }
-
         WriteIncidentIfDue(previousIncident, state.TakenAt, now);
-    }
-
-    /// <summary>Returns the time since the previous evaluation, including any time in which the exporter was not probing.</summary>
-    private TimeSpan GetTotalElapsed(ClusterState state, Instant now, TimeSpan elapsed)
-    {
-        if (_exporterDownSince is { } lastSeen)
-        {
-            return state.TakenAt - lastSeen;
-        }
-
-        return _evaluatedAt > Instant.Origin ? now - _evaluatedAt : elapsed;
     }
 
     private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, Instant now)

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Incidents.Tracking;
@@ -9,7 +10,8 @@ namespace EtcdProbeExporter.StatusPage;
 
 /// <summary>
 /// Renders an incident as a chart over time. It has a row for cluster writability, a row for each endpoint that changed state, and a mark
-/// for each leader change. Only the bands are stretched to the screen width, because stretched text would be unreadable.
+/// for each leader change. Only the bands are stretched to the screen width, because stretched text would be unreadable. A list below it
+/// gives the period of each fault.
 /// </summary>
 internal static class IncidentChart
 {
@@ -19,7 +21,7 @@ internal static class IncidentChart
     public static void Write(HtmlBuilder html, Incident incident, DateTimeOffset now)
     {
         var from = incident.Began;
-        var to = incident.Ended ?? now;
+        var to = incident.Ended ?? incident.RecoveredAt ?? now;
         var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
         var changes = incident.Timeline.Where(e => e.Kind == EventKind.Leader && e.At >= from && e.At <= to).ToList();
         html.Add($"<div class=\"drawing\" id=\"{incident.Id}\">\n"); // A link to this ID expands the enclosing details element.
@@ -44,9 +46,23 @@ internal static class IncidentChart
         }
 
         html.Add($"<span></span><span class=\"axis\"><span>{formatTime(from)}</span><span>{formatTime(to)}</span></span></div>\n");
+        WriteFaults(html, incident, formatTime);
 
         int GetX(DateTimeOffset at) =>
             (int)Math.Round(Width * Math.Clamp((at - from) / (to - from).AtLeast(TimeSpan.FromSeconds(1)), 0, 1));
+    }
+
+    private static void WriteFaults(HtmlBuilder html, Incident incident, Func<DateTimeOffset, string> formatTime)
+    {
+        html.AddLiteral("<ol class=\"events\">\n");
+        var faults = incident.Faults.Where(f => f == incident.Cause || f.Definition.Specificity != Specificity.Consequence);
+        foreach (var fault in faults.OrderBy(f => f.Since))
+        {
+            var period = IncidentReportFormatter.FormatPeriod(fault, formatTime);
+            html.Add($"<li><span class=\"muted\">{period}</span> {IncidentHeadline.SummarizeFault(fault, incident)}</li>\n");
+        }
+
+        html.AddLiteral("</ol>\n");
     }
 
     private static IEnumerable<(string Name, List<Band> Bands)> GetRows(Incident incident, DateTimeOffset from, DateTimeOffset to)
@@ -93,7 +109,7 @@ internal static class IncidentChart
     {
         var at = from;
         var state = changes[0].Before ?? "unknown";
-        foreach (var change in changes)
+        foreach (var change in changes.Where(change => change.At < to))
         {
             if (change.At > at && change.After != state)
             {

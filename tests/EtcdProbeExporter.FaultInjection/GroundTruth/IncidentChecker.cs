@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.FaultInjection.GroundTruth;
 
-/// <summary>An incident that the exporter reported, reduced to its root cause.</summary>
+/// <summary>An incident that the exporter reported, reduced to its root cause and its figures.</summary>
 /// <param name="Endpoint">The host:port of the cause, or null if the cause is cluster-wide.</param>
 /// <param name="State">The state of that endpoint.</param>
 /// <param name="Since">The time at which the cause began, according to the exporter.</param>
@@ -12,6 +12,18 @@ internal sealed record ReportedIncident(string? Endpoint, string? State, TimeSpa
     /// <summary>The name of the cause, or null if it is not known.</summary>
     public string? Cause { get; init; }
 
+    public TimeSpan Began { get; init; }
+
+    /// <summary>The end time, or null if the incident is open.</summary>
+    public TimeSpan? Ended { get; init; }
+
+    public TimeSpan Duration { get; init; }
+
+    /// <summary>The time without writes, or null if the exporter does not know it.</summary>
+    public TimeSpan? NotWritable { get; init; }
+
+    public int WriteOutages { get; init; }
+
     /// <summary>Parses a response from /api/v1/incidents.</summary>
     public static IReadOnlyList<ReportedIncident> ParseAll(string document, TrialClock clock)
     {
@@ -19,6 +31,9 @@ internal sealed record ReportedIncident(string? Endpoint, string? State, TimeSpa
         return [.. json.RootElement.GetProperty("incidents").EnumerateArray().Select(incident =>
         {
             var cause = incident.GetProperty("cause");
+            var cost = incident.GetProperty("cost");
+            var ended = incident.GetProperty("ended");
+            var notWritable = cost.GetProperty("not_writable_seconds");
             return new ReportedIncident(
                 cause.GetProperty("endpoint").GetString(),
                 cause.GetProperty("state").GetString(),
@@ -26,6 +41,11 @@ internal sealed record ReportedIncident(string? Endpoint, string? State, TimeSpa
                 incident.GetProperty("sentence").GetString()!)
             {
                 Cause = cause.GetProperty("cause").GetString(),
+                Began = incident.GetProperty("began").GetDateTimeOffset() - clock.StartedAt,
+                Ended = ended.ValueKind == JsonValueKind.Null ? null : ended.GetDateTimeOffset() - clock.StartedAt,
+                Duration = TimeSpan.FromSeconds(incident.GetProperty("duration_seconds").GetDouble()),
+                NotWritable = notWritable.ValueKind == JsonValueKind.Null ? null : TimeSpan.FromSeconds(notWritable.GetDouble()),
+                WriteOutages = cost.TryGetProperty("write_outages", out var outages) ? outages.GetInt32() : 0,
             };
         })];
     }

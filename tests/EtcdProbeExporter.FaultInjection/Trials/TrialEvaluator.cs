@@ -36,6 +36,7 @@ internal sealed class TrialEvaluator(
         if (!plan.Faults.Any(f => ClockFaults.Contains(f.Fault.Name)))
         {
             misclassifications.AddRange(IncidentChecker.Check(data, incidents));
+            misclassifications.AddRange(IncidentImpactChecker.Check(data, incidents));
             misclassifications.AddRange(HeadlineChecker.Check(data.Exporter.Headlines).Select(m => m.ToString()));
         }
 

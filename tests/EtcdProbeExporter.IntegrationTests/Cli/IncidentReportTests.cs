@@ -35,8 +35,8 @@ public sealed class IncidentReportTests
         var report = Unwrap((await ExporterProcess.RunAsync(["report", "--url", $"http://127.0.0.1:{exporter.Port}"])).Output);
 
         (incident.Cause.Endpoint, incident.Cause.Cause).Should().Be((hung.Endpoint, "disk_hangs"), report);
-        var (outage, seconds) = ($"writes through {hung.Name} failed for ", (int)Math.Round(incident.DurationSeconds));
-        report.Should().Contain(outage).And.NotContainAny($"{outage}{seconds - 1} s", $"{outage}{seconds + 1} s");
+        var seconds = incident.Cost.Endpoints.Single(cost => cost.Endpoint == hung.Endpoint).NotWritableSeconds;
+        report.Should().Contain($"writes through {hung.Name} failed for {Math.Round(seconds)} s", "the report has the figure of the JSON");
         incident.Timeline.Where(e => e.After == "healthy").Should().NotBeEmpty()
             .And.AllSatisfy(e => e.Text.Should().MatchRegex(" is (healthy again|still degraded)$", "a state is shorter than its fault"));
         incident.Faults.Should().NotContain(f => f.Endpoint == null && f.Text.Contains("rejoining", StringComparison.Ordinal));

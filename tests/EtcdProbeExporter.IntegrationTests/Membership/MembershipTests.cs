@@ -81,13 +81,13 @@ public sealed class MembershipTests
         endedIncident.Cause.Endpoint.Should().Be(lost.Endpoint);
         endedIncident.Cost.NotWritableSeconds.Should().Be(0);
         endedIncident.EndedBy.Should().MatchRegex( // The member list may not have been refreshed since the new member published its name.
-            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? (is healthy again|has left .+ is still degraded)$");
+            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? is healthy again$");
         var timeline = endedIncident.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
             .ToList();
         timeline.Should().HaveCount(4);
         timeline[0].Should().MatchRegex( // If the kill interrupts a request, the state can change before any connection is refused.
             $"^{Regex.Escape(lost.Endpoint)} \\({lost.Name}\\) is (down|unreachable)");
-        timeline.Should().Contain(endedIncident.EndedBy, "the member may be healthy long before the member list is refreshed");
+        endedIncident.Timeline.Should().Contain(e => e.Endpoint == lost.Endpoint && e.After == "healthy");
         timeline.Where(t => t.StartsWith("member ", StringComparison.Ordinal)).Should().SatisfyRespectively(
             removed => removed.Should().Be($"member {lost.Name} was removed"),
             added => added.Should().MatchRegex( // A member has no name until it starts.

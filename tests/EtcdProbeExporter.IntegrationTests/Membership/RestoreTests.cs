@@ -113,7 +113,8 @@ public sealed class RestoreTests(ITestOutputHelper output)
             allDown.ClusterMetric("members", ("role", "voter"))).Should().Be((-2, 2, 0, 3));
         allDown.ClusterMetric("has_leader").Should().Be(0, "a known cluster whose members are all down has no leader");
         (await IncidentQueries.GetAllAsync(exporter)).Should().ContainSingle().Which.Sentence.Should()
-            .MatchRegex(@"^m\d is down\. m\d and m\d have the same problem\. Writes have failed on all endpoints for [^.]+\.$");
+            .MatchRegex(@"^m\d is down\. m\d and m\d have the same problem\. The cluster has lost quorum\. "
+                + @"Writes have failed on all endpoints for [^.]+\.$");
         using var page = await exporter.GetAsync("/api/v1/status");
         (await page.Content.ReadAsStringAsync()).Should()
             .Contain(

@@ -95,7 +95,7 @@ internal sealed class SimulatedCluster
         };
         var diagnosis = Diagnosis.Diagnose(state, _memory);
         _memory = diagnosis.Memory;
-        _tracker = _tracker.Update(diagnosis, new EvaluationDelta([], Interval, default) { TotalElapsed = Interval });
+        _tracker = _tracker.Update(diagnosis, new EvaluationDelta([], Interval));
         return diagnosis;
     }
 

@@ -68,6 +68,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The requests that a degradation delays, or null for any other finding.</summary>
     public Impact? Impact { get; init; }
 
+    /// <summary>Whether a degradation no longer affects clients, and is still reported because it may return.</summary>
+    public bool IsInQuietPeriod { get; init; }
+
     /// <summary>The degradation that explains this finding, or null. Views list the finding under it, without a step of its own.</summary>
     public Finding? CausedBy { get; init; }
 

@@ -45,6 +45,7 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Evidence
             Level = consequences.Select(consequence => (Severity?)consequence.Level).Append(finding.Level).MostSevere()!.Value,
             Impact = impact,
             IsFault = impact != Impact.None && (Evidence.HasKnownCause || !Timeline.IsStale),
+            IsInQuietPeriod = LastImpact?.At != Timeline.Now,
             Age = Timeline.Now - Timeline.Since,
             StepTemplate = Evidence.Step?.Format(finding, window) ?? finding.StepTemplate,
         };

@@ -28,7 +28,7 @@ internal enum EventKind
     [JsonStringEnumMemberName("alarm")]
     Alarm,
 
-    /// <summary>The member list or the set of probed endpoints changed.</summary>
+    /// <summary>The member list or the set of probed endpoints changed, or quorum was lost or regained.</summary>
     [JsonStringEnumMemberName("membership")]
     Membership,
 

@@ -22,7 +22,7 @@ internal sealed record TimelineEvent
     [Description("The endpoint as host:port. Null for a cluster-wide event.")]
     public string? Endpoint { get; init; }
 
-    [Description("The previous value: a label for state, writable and verdict events, or a member name for leader events. Otherwise null.")]
+    [Description("The previous value: a label for state, writable and verdict events, a member name for leader events, or quorum or no_quorum for a membership event about the quorum. Otherwise null.")]
     public string? Before { get; init; }
 
     [Description("The new value. In a state event, it equals before if only the stall location has become known.")]

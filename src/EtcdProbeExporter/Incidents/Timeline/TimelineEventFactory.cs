@@ -20,6 +20,7 @@ internal static class TimelineEventFactory
         .. GetRestoreEvents(current.State),
         .. GetEndpointStateEvents(previous.State, current),
         .. GetWritableEvents(previous.State, current.State),
+        .. GetQuorumEvents(IsQuorumLost(previous.State), current.State),
         .. GetLeaderEvents(previous.State, current.State),
         .. GetSplitBrainEvents(previous.State.SplitBrain, current.State),
         .. GetAlarmEvents(previous.State, current.State),
@@ -38,8 +39,31 @@ internal static class TimelineEventFactory
             .Select(endpoint => CreateEndpointRemovedEvent(endpoint, current.State)),
         .. current.State.Endpoints.Where(e => !e.Traits.IsNormal && !HasNoResults(e.Probes))
             .Select(e => CreateStateEvent(e, null, current)),
+        .. GetQuorumEvents(wasLost: false, current.State),
         .. GetSplitBrainEvents(SplitBrainStatus.None, current.State),
     ];
+
+    /// <summary>Returns whether too few voting members respond. A member that responds and completes no write may still vote.</summary>
+    public static bool IsQuorumLost(ClusterState state) =>
+        state.View.FailureTolerance < 0 && state.View.RespondingVoterCount < state.View.QuorumSize;
+
+    private static IEnumerable<TimelineEvent> GetQuorumEvents(bool wasLost, ClusterState current)
+    {
+        var isLost = IsQuorumLost(current);
+        if (isLost == wasLost)
+        {
+            yield break;
+        }
+
+        var view = current.View;
+        var text = isLost ? "the cluster lost quorum" : "the loss of quorum ended";
+        var count = view.Voters is { } voters ? $": {view.RespondingVoterCount} of {voters.Count} voting members responded" : "";
+        yield return Create(current, EventKind.Membership, text + count) with
+        {
+            Before = wasLost ? "no_quorum" : "quorum",
+            After = isLost ? "no_quorum" : "quorum",
+        };
+    }
 
     private static IEnumerable<TimelineEvent> GetRestoreEvents(ClusterState current)
     {
@@ -127,7 +151,7 @@ internal static class TimelineEventFactory
 
     private static IEnumerable<TimelineEvent> GetWritableEvents(ClusterState previous, ClusterState current)
     {
-        if (UnseenCluster.IsUnseen(previous))
+        if (UnseenCluster.IsUnseen(previous) || OwnFailures.HideWritability(current))
         {
             yield break;
         }

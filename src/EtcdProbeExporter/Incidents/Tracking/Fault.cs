@@ -47,7 +47,7 @@ internal sealed record Fault
     [Description("When the first probe that failed because of this fault was sent (RFC 3339).")]
     public required DateTimeOffset Since { get; init; }
 
-    [Description("When the fault ended (RFC 3339). Null while it is ongoing.")]
+    [Description("When the fault ended (RFC 3339). Slowness ends with its last slow request. Null while the fault is ongoing.")]
     public DateTimeOffset? Until { get; init; }
 
     [Description("Total time for which the fault was active, excluding gaps.")]
@@ -59,6 +59,12 @@ internal sealed record Fault
 
     /// <summary>Zero for a fault that was read from the journal or the API.</summary>
     internal TimeAsCause TimeAsCause { get; init; }
+
+    /// <summary>When slowness last delayed a request. Null for any other fault, which lasts as long as its finding.</summary>
+    internal DateTimeOffset? LastSlowAt { get; init; }
+
+    /// <inheritdoc cref="Finding.IsInQuietPeriod"/>
+    internal bool IsInQuietPeriod { get; init; }
 
     /// <summary>The causes diagnosed so far. Null for a fault that was read from the journal or the API.</summary>
     internal FaultEvidence? Evidence { get; init; }

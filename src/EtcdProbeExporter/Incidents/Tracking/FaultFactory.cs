@@ -1,10 +1,12 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Checks.Data;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Results;
 
@@ -17,18 +19,18 @@ internal static class FaultFactory
     public static readonly TimeSpan MaxLookback = TimeSpan.FromMinutes(2);
 
     /// <summary>A degradation stands for the states that it causes on each member. The timeline still has them.</summary>
-    public static List<Fault> FromDiagnosis(Diagnosis diagnosis, TimeSpan elapsed)
+    /// <param name="notBefore">The end of the previous incident, which covers all earlier symptoms.</param>
+    public static List<Fault> FromDiagnosis(Diagnosis diagnosis, TimeSpan elapsed, DateTimeOffset? notBefore = null)
     {
         var state = diagnosis.State;
         var first = diagnosis.MostUrgentFault;
         var isSevere = diagnosis.Findings is [{ Level: Severity.Critical }, ..] || first is { IsSlowness: false };
         var time = new TimeAsCause(elapsed.TotalSeconds, isSevere ? elapsed.TotalSeconds : 0);
         var own = diagnosis.Findings.Where(f => f.IsFault && (f.IsClusterImpact || f.CausedBy is not { Cause.IsDegradation: true }));
-        var found = own.Select(f =>
+        var found = own.Where(f => !IsOwnClusterFailure(f, state)).Select(f =>
         {
             var endpoint = state.FindEndpoint(f.Endpoint);
-            var firstSymptomAt = GetFirstSymptomTime(endpoint?.Probes.Operations ?? state.Probes.Operations, endpoint?.State, state.Probes);
-            var since = f.Impact is null ? firstSymptomAt : state.TakenAt - f.Age.AtMost(MaxLookback);
+            var since = GetStart(f, diagnosis, notBefore);
             var isCause = f.Cause == first?.Cause && f.Endpoint == first?.Endpoint;
             return new Fault
             {
@@ -43,6 +45,8 @@ internal static class FaultFactory
                 DoNow = diagnosis.GetStepText(f),
                 Since = since,
                 Seconds = (state.TakenAt - since).TotalSeconds,
+                LastSlowAt = f.IsSlowness ? SlowRequests.GetEnd(f, diagnosis) : null,
+                IsInQuietPeriod = f.IsInQuietPeriod,
                 IsCause = isCause,
                 TimeAsCause = isCause ? time : default,
             };
@@ -63,6 +67,33 @@ internal static class FaultFactory
         });
         return [.. found.Concat(momentary).OrderByDescending(f => f.IsCause).DistinctBy(f => (f.Alert, f.Endpoint))];
     }
+
+    private static DateTimeOffset GetStart(Finding finding, Diagnosis diagnosis, DateTimeOffset? notBefore)
+    {
+        var state = diagnosis.State;
+        var now = state.TakenAt;
+        var earliest = notBefore <= now ? notBefore.Value : DateTimeOffset.MinValue; // The system clock may have been set back.
+        var endpoint = state.FindEndpoint(finding.Endpoint);
+        var since = finding.Impact is null
+            ? GetFirstSymptomTime(endpoint?.Probes.Operations ?? state.Probes.Operations, endpoint?.State, state.Probes)
+            : now - finding.Age.AtMost(MaxLookback);
+        if (!finding.IsSlowness)
+        {
+            return Later(since, earliest);
+        }
+
+        // An endpoint becomes slow because of its recent ticks. A degradation's age already covers the time until it was detected.
+        var lookback = (OperationState.MaxRecentTicks * diagnosis.Memory.Interval).AtMost(MaxLookback);
+        var from = Later(finding.Impact is null ? now - lookback : since, earliest);
+        return SlowRequests.FindStart(finding, diagnosis, from) ?? (since >= earliest ? since : now);
+
+        static DateTimeOffset Later(DateTimeOffset first, DateTimeOffset second) => first > second ? first : second;
+    }
+
+    /// <summary>Such a finding says that the cluster fails requests, which the probe has not shown.</summary>
+    private static bool IsOwnClusterFailure(Finding finding, ClusterState state) =>
+        (finding.Cause == ClusterCauses.WritesFailing && OwnFailures.IsOwn(state.Probes.GetLastResult(ProbeOperation.Put)))
+        || (finding.Cause == ClusterCauses.ReadsFailing && OwnFailures.IsOwn(state.Probes.GetLastResult(ProbeOperation.Get)));
 
     /// <summary>
     /// A violation or a rollback is a fault only in the evaluation that detects it, so it keeps no incident open. The diagnosis reports it

@@ -27,10 +27,10 @@ internal sealed record Incident
     [Description("When the first probe that failed because of the incident was sent (RFC 3339).")]
     public required DateTimeOffset Began { get; init; }
 
-    [Description("When the cluster became healthy again (RFC 3339). Null while the incident is open.")]
+    [Description("When the last fault ended (RFC 3339). Null while the incident is open.")]
     public DateTimeOffset? Ended { get; init; }
 
-    [Description("Duration of the incident, or its duration so far, measured on a monotonic clock.")]
+    [Description("Time from the beginning to the end of the last fault, or so far. Setting the system clock does not change it.")]
     public double DurationSeconds { get; init; }
 
     [Description("Description of the event that ended the incident. Null while the incident is open.")]
@@ -74,6 +74,13 @@ internal sealed record Incident
     [Description("True if an ongoing fault would stop all writes, but a probe write has succeeded since it began. Otherwise absent.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WritesSucceed { get; init; }
+
+    [Description("True if fewer voting members than a quorum responded at some time. Otherwise absent, as in older releases.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool QuorumLost { get; init; }
+
+    /// <summary>When the last fault ended, or null while a fault is ongoing.</summary>
+    internal DateTimeOffset? RecoveredAt => Faults.Any(fault => fault.Until is null) ? null : Faults.Max(fault => fault.Until);
 
     /// <summary>Whether the last successful write may predate the loss of quorum. It is not written to the journal or the API.</summary>
     internal bool IsQuorumInDoubt { get; init; }

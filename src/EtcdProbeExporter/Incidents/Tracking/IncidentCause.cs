@@ -25,7 +25,7 @@ internal static class IncidentCause
         .ThenByDescending(fault => ClusterCauses.IsConclusive(fault.Definition))
         .ThenByDescending(fault => fault.Definition == RestoreFinding.RolledBack)
         .ThenByDescending(fault => fault.Definition == SlowDiskSearch.StalledFsync)
-        .ThenBy(fault => fault.Definition.Specificity == Specificity.Consequence)
+        .ThenByDescending(fault => CanExplain(fault, faults))
         .ThenByDescending(GetHeldSevereSeconds)
         .ThenByDescending(fault => fault.TimeAsCause.Seconds)
         .ThenByDescending(fault => fault.IsCause)
@@ -34,6 +34,30 @@ internal static class IncidentCause
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Specific ? fault.Since : default)
         .ThenByDescending(fault => fault.Seconds)
         .First();
+
+    /// <summary>
+    /// Whether the fault can stand for the consequence that ranked first for the longest time, such as a cluster without a leader. A state
+    /// that a member passes through while it recovers cannot, and neither can slowness that the diagnosis did not blame for it.
+    /// </summary>
+    private static bool CanExplain(Fault fault, IReadOnlyList<Fault> faults)
+    {
+        if (IsConsequence(fault))
+        {
+            return false;
+        }
+
+        var consequence = faults.Where(IsConsequence).MaxBy(other => other.TimeAsCause.Seconds);
+        if (consequence is null || fault.TimeAsCause.Seconds >= consequence.TimeAsCause.Seconds)
+        {
+            return true;
+        }
+
+        var isSlowness = fault.Definition is { IsDegradation: true } or { Symptom: SymptomKind.Slowness };
+        var hasHeld = fault.TimeAsCause.Seconds >= FaultEvidence.GetHoldSeconds(consequence.TimeAsCause.Seconds);
+        return !isSlowness && (hasHeld || fault.Since <= consequence.Since);
+    }
+
+    private static bool IsConsequence(Fault fault) => fault.Definition.Specificity == Specificity.Consequence;
 
     private static double GetHeldSevereSeconds(Fault fault) =>
         fault.TimeAsCause.SevereSeconds >= FaultEvidence.HoldSeconds ? fault.TimeAsCause.SevereSeconds : 0;

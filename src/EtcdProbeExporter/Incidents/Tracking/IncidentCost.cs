@@ -6,7 +6,8 @@ namespace EtcdProbeExporter.Incidents.Tracking;
 [Description("Impact of an incident on clients, as measured by probes.")]
 internal sealed record IncidentCost
 {
-    [Description("Number of failed probe writes, from both the endpoint probes and the cluster probe.")]
+    [Description("Number of failed probe writes, from both the endpoint probes and the cluster probe. "
+        + "It excludes writes that the exporter withheld, or that failed because of its own credentials or settings.")]
     public long WritesFailed { get; init; }
 
     [Description("Time during which no endpoint acknowledged a write. Null if unknown, as when writes are not probed.")]
@@ -21,6 +22,31 @@ internal sealed record IncidentCost
 
     [Description("Endpoints through which writes failed, in the order in which they began to fail.")]
     public IReadOnlyList<EndpointCost> Endpoints { get => field ?? []; init; }
+
+    /// <summary>
+    /// Returns the cost with figures that agree: no endpoint was writable while the cluster was not, and no outage outlasts the incident.
+    /// They can differ by an interval otherwise, because each probe notices a change at its own tick.
+    /// </summary>
+    public IncidentCost FitInto(double incidentSeconds) => this with
+    {
+        NotWritableSeconds = NotWritableSeconds > incidentSeconds ? incidentSeconds : NotWritableSeconds,
+        Endpoints =
+        [
+            .. Endpoints.Select(e => e with
+            {
+                NotWritableSeconds = Math.Min(Math.Max(e.NotWritableSeconds, NotWritableSeconds ?? 0), incidentSeconds),
+            }),
+        ],
+    };
+
+    /// <summary>Returns the cost of an incident in which the probes could have missed an outage, so that zero claims too much.</summary>
+    public IncidentCost WithoutZeroOutage() => NotWritableSeconds == 0 ? this with { NotWritableSeconds = null } : this;
+
+    public IncidentCost Add(WriteTally writes)
+    {
+        var slowest = Math.Max(SlowestWriteSeconds ?? 0, writes.Slowest?.TotalSeconds ?? 0);
+        return this with { WritesFailed = WritesFailed + writes.Failed, SlowestWriteSeconds = slowest > 0 ? Math.Round(slowest, 6) : null };
+    }
 
     /// <summary>Returns the endpoints without those that looked stalled in one evaluation, but completed every write in time.</summary>
     public IReadOnlyList<EndpointCost> GetEndpointOutages() => [.. Endpoints.Where(e => e.NotWritableSeconds > 0 || WritesFailed > 0)];

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Results;
 
 namespace EtcdProbeExporter.Incidents.Tracking;
 
@@ -13,7 +14,7 @@ internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
     {
         if (!put.Succeeded)
         {
-            return Add(new WriteTally(Failed: 1, Slowest: null));
+            return Add(new WriteTally(Failed: OwnFailures.IsOwn(put) ? 0 : 1, Slowest: null));
         }
 
         return Add(new WriteTally(Failed: 0, Slowest: put.IsThrottled ? null : put.Duration));
@@ -30,23 +31,33 @@ internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 /// </param>
 internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateTimeOffset? LastAcknowledgedAt)
 {
+    /// <summary>The latest evaluation of this incident in which the exporter's own failures hid whether clients could write.</summary>
+    public DateTimeOffset? HiddenUntil { get; init; }
+
     /// <param name="delta">What happened since the previous evaluation.</param>
     /// <param name="isFirst">Whether this is the first evaluation of the incident.</param>
     public IncidentCostAccumulator Update(ClusterState state, EvaluationDelta delta, bool isFirst)
     {
+        var cost = Cost with { Endpoints = UpdateEndpointCosts(state, delta, isFirst) };
+        if (OwnFailures.HideWritability(state))
+        {
+            return new IncidentCostAccumulator(cost.WithoutZeroOutage(), LastAcknowledgedAt: null) { HiddenUntil = state.TakenAt };
+        }
+
         var (seconds, acknowledged) = GetNotWritableTime(state, delta.Elapsed);
-        var slowest = Math.Max(Cost.SlowestWriteSeconds ?? 0, delta.Writes.Slowest?.TotalSeconds ?? 0);
-        return new IncidentCostAccumulator(
-            new IncidentCost
-            {
-                WritesFailed = Cost.WritesFailed + delta.Writes.Failed,
-                NotWritableSeconds = seconds is { } known ? Math.Round(known, 3) : null,
-                WriteOutages = Cost.WriteOutages + (IsNewOutage(acknowledged) ? 1 : 0),
-                SlowestWriteSeconds = slowest > 0 ? Math.Round(slowest, 6) : null,
-                Endpoints = UpdateEndpointCosts(state, delta, isFirst),
-            },
-            acknowledged);
+        cost = cost with
+        {
+            NotWritableSeconds = seconds is { } known ? Math.Round(known, 3) : null,
+            WriteOutages = Cost.WriteOutages + (IsNewOutage(acknowledged) ? 1 : 0),
+        };
+        return this with { Cost = cost, LastAcknowledgedAt = acknowledged };
     }
+
+    public IncidentCostAccumulator ShiftTimestamps(TimeSpan offset) => this with
+    {
+        LastAcknowledgedAt = LastAcknowledgedAt > DateTimeOffset.MinValue ? LastAcknowledgedAt + offset : LastAcknowledgedAt,
+        HiddenUntil = HiddenUntil + offset,
+    };
 
     /// <summary>An exporter that restarts during an outage has seen no acknowledged write, and continues the same outage.</summary>
     private bool IsNewOutage(DateTimeOffset? acknowledged) => acknowledged is not null
@@ -55,13 +66,16 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
 
     private List<EndpointCost> UpdateEndpointCosts(ClusterState state, EvaluationDelta delta, bool isFirst)
     {
-        var endpoints = Cost.Endpoints.ToList();
-        foreach (var endpoint in state.Endpoints.Where(e => e.Traits.FailsWrites))
+        // An endpoint was failing until the evaluation that finds it recovered.
+        var endpoints = Cost.Endpoints.Select(e => delta.Events.Any(change => IsRecovery(change, e.Endpoint))
+            ? e with { NotWritableSeconds = Math.Round(e.NotWritableSeconds + delta.Elapsed.TotalSeconds, 3) }
+            : e).ToList();
+        foreach (var endpoint in state.Endpoints.Where(FailsWrites))
         {
             var label = endpoint.Label;
             var index = endpoints.FindIndex(e => e.Endpoint == label);
             var added = isFirst || HasJustStartedFailing(delta, label)
-                ? state.TakenAt - FaultFactory.GetFirstSymptomTime(endpoint.Probes.Operations, endpointState: null, state.Probes)
+                ? state.TakenAt - GetFailingSince(endpoint, state, delta)
                 : delta.Elapsed;
             var seconds = (index < 0 ? 0 : endpoints[index].NotWritableSeconds) + added.TotalSeconds;
             var name = DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View);
@@ -84,9 +98,22 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         return endpoints;
     }
 
+    private static bool FailsWrites(EndpointHealth endpoint) => endpoint.Traits.HasAlarm
+        || (endpoint.Traits.FailsWrites && !OwnFailures.IsOwn(endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last));
+
+    /// <summary>A request can span two outages of a flapping endpoint. The time until the first one ended is already counted.</summary>
+    private static DateTimeOffset GetFailingSince(EndpointHealth endpoint, ClusterState state, EvaluationDelta delta) => delta.EarlierEvents
+        .Where(e => IsRecovery(e, endpoint.Label) && e.At <= state.TakenAt)
+        .Select(e => e.At)
+        .Append(FaultFactory.GetFirstSymptomTime(endpoint.Probes.Operations, endpointState: null, state.Probes))
+        .Max();
+
+    private static bool IsRecovery(TimelineEvent change, string endpoint) => change.Kind == EventKind.State && change.Endpoint == endpoint
+        && EndpointStateTraits.FailsWritesIn(change.Before) && !EndpointStateTraits.FailsWritesIn(change.After);
+
     /// <summary>The cluster probe has nowhere to fail over to then, but it shows that only at its next tick.</summary>
     private static bool HaveAllEndpointsFailedSince(DateTimeOffset at, ClusterState state) => state.Endpoints.All(endpoint =>
-        endpoint.Traits is { FailsWrites: true, IsOutage: true }
+        FailsWrites(endpoint) && endpoint.Traits.IsOutage
         && endpoint.Probes.Operations.Any(o => o.Last is { Succeeded: false } last && state.Probes.GetEndTimeUtc(last) > at));
 
     /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
@@ -112,7 +139,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         var latest = acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue;
         var seconds = Cost.NotWritableSeconds ?? 0;
         var put = probes.GetClusterFailure(ProbeOperation.Put);
-        var hasClusterPutFailed = put is { } failed && probes.GetEndTimeUtc(failed) > latest;
+        var hasClusterPutFailed = put is { } failed && !OwnFailures.IsOwn(failed) && probes.GetEndTimeUtc(failed) > latest;
         var isFailing = !writable || hasClusterPutFailed || HaveAllEndpointsFailedSince(latest, state);
         if (LastAcknowledgedAt is { } last)
         {
@@ -124,11 +151,26 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
             }
         }
 
-        // Puts that are skipped near the quota have no result. Other clients could still write during that time.
+        if (!isFailing)
+        {
+            return (seconds, null);
+        }
+
+        return (seconds + (state.TakenAt - GetOutageStart(state, puts, latest)).TotalSeconds, latest);
+    }
+
+    private DateTimeOffset GetOutageStart(ClusterState state, List<OperationSnapshot> puts, DateTimeOffset acknowledgedAt)
+    {
+        // Puts that are skipped near the quota have no result. Other clients could still write until the alarm was raised.
         var werePutsSkipped = puts.Exists(o => o is { Last: null, LastSuccessAtUtc: not null });
-        var outageSince = !werePutsSkipped && state.TakenAt - latest <= FaultFactory.MaxLookback
-            ? latest
-            : FaultFactory.GetFirstSymptomTime(puts, endpointState: null, probes);
-        return isFailing ? (seconds + (state.TakenAt - outageSince).TotalSeconds, latest) : (seconds, null);
+        if (!werePutsSkipped && !(HiddenUntil > acknowledgedAt) && state.TakenAt - acknowledgedAt <= FaultFactory.MaxLookback)
+        {
+            return acknowledgedAt;
+        }
+
+        var failingSince = state.Endpoints.Where(e => e.Traits.HasAlarm).Select(e => state.TakenAt - e.StateDuration)
+            .Append(FaultFactory.GetFirstSymptomTime(puts, endpointState: null, state.Probes))
+            .Min();
+        return failingSince > acknowledgedAt ? failingSince : acknowledgedAt;
     }
 }

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents.Timeline;
 
 namespace EtcdProbeExporter.Incidents.Tracking;
 
@@ -46,14 +47,13 @@ internal static class IncidentFactory
             Id = CreateId(cluster, began),
             Cluster = cluster,
             Began = began,
-            DurationSeconds = (state.TakenAt - began - delta.TotalElapsed).TotalSeconds,
             Faults = [],
             // Earlier events are included, because a hung leader is replaced before the first request to it times out.
             Timeline = [.. delta.EarlierEvents.Where(e => e.At >= began).TakeLast(LeadingEvents)],
         };
     }
 
-    public static string CreateId(string cluster, DateTimeOffset began) => $"{cluster}-{began.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}";
+    private static string CreateId(string cluster, DateTimeOffset began) => $"{cluster}-{began.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}";
 
     public static Incident Extend(Incident incident, ClusterState state, EvaluationDelta delta, List<Fault> faults)
     {
@@ -72,15 +72,40 @@ internal static class IncidentFactory
 
         // A fault that is detected later may have begun earlier.
         var began = faults.Select(f => f.Since).Append(incident.Began).Min();
-        return incident with
+        var extended = incident with
         {
             Began = began,
-            DurationSeconds = Math.Round(incident.DurationSeconds + (incident.Began - began + delta.TotalElapsed).TotalSeconds, 3),
             Faults = IncidentCause.Mark([.. recorded.Concat(added).Take(MaxFaults)]),
             Timeline = delta.Events.Count == 0 ? incident.Timeline : events,
             EventsLeftOut = incident.EventsLeftOut + Math.Max(0, surplus),
+            QuorumLost = incident.QuorumLost || TimelineEventFactory.IsQuorumLost(state),
             IsQuorumInDoubt = QuorumMessages.IsQuorumInDoubt(state),
         };
+        return WithDuration(extended, extended.RecoveredAt ?? state.TakenAt);
+    }
+
+    /// <summary>Closes the incident as of its last fault. Faults that are still ongoing end at the given time.</summary>
+    public static Incident Close(Incident incident, DateTimeOffset at, string endedBy)
+    {
+        var closed = EndFaults(incident, at);
+        return closed with
+        {
+            Ended = closed.RecoveredAt,
+            EndedBy = endedBy,
+            Cost = closed.Cost with { Endpoints = closed.Cost.GetEndpointOutages() },
+        };
+    }
+
+    public static Incident EndFaults(Incident incident, DateTimeOffset at)
+    {
+        var ended = incident with { Faults = IncidentCause.Mark([.. incident.Faults.Select(fault => EndFault(fault, at))]) };
+        return WithDuration(ended, ended.RecoveredAt!.Value);
+    }
+
+    private static Incident WithDuration(Incident incident, DateTimeOffset end)
+    {
+        var seconds = Math.Round(Math.Max(0, (end - incident.Began).TotalSeconds), 3);
+        return incident with { DurationSeconds = seconds, Cost = incident.Cost.FitInto(seconds) };
     }
 
     /// <summary>
@@ -93,7 +118,8 @@ internal static class IncidentFactory
 
     /// <summary>
     /// Whether a specific fault has given way to a less specific one in another state. For example, a member that was down and now has no
-    /// leader is no longer down, so one fault ends and another begins. A degradation continues only as itself.
+    /// leader is no longer down, so one fault ends and another begins. A degradation continues only as itself, and a fault that has
+    /// ended returns only in the same state.
     /// </summary>
     private static bool IsSuperseded(Fault recorded, Fault current)
     {
@@ -102,9 +128,9 @@ internal static class IncidentFactory
             return recorded.Cause != current.Cause;
         }
 
-        return recorded.State != current.State
-            && recorded.Definition.Specificity == Specificity.Specific
+        var isLessSpecific = recorded.Definition.Specificity == Specificity.Specific
             && current.Definition.Specificity != Specificity.Specific;
+        return recorded.State != current.State && (isLessSpecific || recorded.Until is not null);
     }
 
     /// <summary>Adds the current evaluation to a recorded fault. The name of a removed member and the highest severity are kept.</summary>
@@ -121,6 +147,7 @@ internal static class IncidentFactory
             Level = recorded.IsCritical ? recorded.Level : current.Level,
             DoNow = current.DoNow, // An earlier step may no longer be safe.
             Until = null,
+            LastSlowAt = current.IsInQuietPeriod ? recorded.LastSlowAt : current.LastSlowAt,
             Seconds = recorded.Seconds + elapsed,
         };
     }
@@ -133,7 +160,15 @@ internal static class IncidentFactory
         }
 
         var described = recorded.Evidence is { } evidence ? WithDescription(recorded, evidence.SelectBest()) : recorded;
-        return described with { Until = at };
+        var until = recorded.LastSlowAt ?? at;
+        until = until > recorded.Since ? until : recorded.Since;
+        return described with
+        {
+            Until = until,
+            Seconds = Math.Max(0, recorded.Seconds - (at - until).TotalSeconds),
+            LastSlowAt = null,
+            IsInQuietPeriod = false,
+        };
     }
 
     private static Fault WithDescription(Fault recorded, Fault source) =>

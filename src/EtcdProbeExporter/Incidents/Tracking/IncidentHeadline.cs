@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Checks.Disk;
 using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Diagnostics.Checks.Membership;
@@ -35,6 +36,7 @@ internal static class IncidentHeadline
         [
             DescribeCause(incident, isOngoing),
             .. DescribeOtherFaults(incident, isOngoing),
+            .. DescribeQuorumLoss(incident, isOngoing),
             .. DescribeImpact(incident, isOngoing, hasHistory, lasting),
             .. isOngoing ? DescribeRecoveries(incident) : [],
         ];
@@ -95,16 +97,22 @@ internal static class IncidentHeadline
     /// <summary>Returns the fault's own text while it lasts. Afterward, that text is quoted, because it is in the present tense.</summary>
     public static string DescribeFault(Fault fault, Incident incident)
     {
-        var isOver = fault.Until is not null || incident.Ended is not null;
-        if (!isOver || fault.IsInPastTense)
+        if (IsOngoing(fault, incident) || fault.IsInPastTense)
         {
             return fault.Text;
         }
 
-        var summary = DescribeStalledDisks(fault, incident, isOngoing: false)
-            ?? $"{GetSubject(fault)} {GetPredicate(fault, isOngoing: false)}";
-        return $"{summary}. Reported then: {fault.Text}";
+        return $"{SummarizeFault(fault, incident)}. Reported then: {fault.Text}";
     }
+
+    /// <summary>Describes a fault in a few words, without figures.</summary>
+    public static string SummarizeFault(Fault fault, Incident incident)
+    {
+        var isOngoing = IsOngoing(fault, incident);
+        return DescribeStalledDisks(fault, incident, isOngoing) ?? $"{GetSubject(fault)} {GetPredicate(fault, isOngoing)}";
+    }
+
+    private static bool IsOngoing(Fault fault, Incident incident) => fault.Until is null && incident.Ended is null;
 
     private static string GetPredicate(Fault fault, bool isOngoing) =>
         isOngoing ? fault.Definition.PresentTense : fault.Definition.PastTense;
@@ -137,6 +145,23 @@ internal static class IncidentHeadline
         {
             yield return $"{GetSubject(fault)} {GetPredicate(fault, isOngoing)}";
         }
+    }
+
+    /// <summary>A lost quorum is rarely the cause, because it follows from the members' faults.</summary>
+    private static string[] DescribeQuorumLoss(Incident incident, bool isOngoing)
+    {
+        var quorumLost = ClusterCauses.QuorumLost;
+        if (!incident.QuorumLost || incident.Cause.Definition == quorumLost)
+        {
+            return [];
+        }
+
+        if (isOngoing && !incident.WritesSucceed && incident.Faults.Any(f => f.Until is null && f.Definition == quorumLost))
+        {
+            return [$"The cluster {quorumLost.PresentTense}"];
+        }
+
+        return [$"The cluster {quorumLost.PastTense}{(isOngoing ? " earlier" : "")}"];
     }
 
     /// <summary>Describes the endpoints that failed earlier and have recovered while others still fail.</summary>
@@ -175,6 +200,7 @@ internal static class IncidentHeadline
         var cause = incident.Cause.Definition;
         var unknown = $"It is not known whether clients {(isOngoing ? "can" : "could")} write";
         if (cause.IsExporterSide
+            && cost.NotWritableSeconds is not > 0
             && incident.Faults.Any(f => f.Definition == MisconfigurationFinding.ExporterMisconfigured && (!isOngoing || f.Until is null)))
         {
             if (cause == MisconfigurationFinding.ExporterMisconfigured)
@@ -276,7 +302,7 @@ internal static class IncidentHeadline
     {
         if (!isOngoing)
         {
-            return cause.IsDegradation && cost.WritesFailed > 0 ? "Some probe writes failed" : "Writes continued to succeed";
+            return cost.WritesFailed > 0 ? "Some probe writes failed" : "Writes continued to succeed";
         }
 
         if (cost.Endpoints.Count > 0)

@@ -1,5 +1,5 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Checks.Data;
 using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
@@ -9,22 +9,19 @@ namespace EtcdProbeExporter.Incidents.Tracking;
 
 /// <summary>What happened between the previous evaluation and the current one.</summary>
 /// <param name="Elapsed">The observed time on the monotonic clock. Zero if the exporter was not probing in between.</param>
-internal sealed record EvaluationDelta(IReadOnlyList<TimelineEvent> Events, TimeSpan Elapsed, WriteTally Writes)
+internal sealed record EvaluationDelta(IReadOnlyList<TimelineEvent> Events, TimeSpan Elapsed)
 {
-    public static readonly EvaluationDelta Empty = new([], TimeSpan.Zero, default);
+    public static readonly EvaluationDelta Empty = new([], TimeSpan.Zero);
 
     /// <summary>The events recorded by earlier evaluations, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> EarlierEvents { get; init; } = [];
-
-    /// <summary>The total time since the previous evaluation, including any time in which the exporter was not probing.</summary>
-    public TimeSpan TotalElapsed { get; init; }
 }
 
 /// <summary>
 /// Tracks the current incident of a cluster. The tracker is immutable and performs no I/O: each evaluation returns a new tracker. An
-/// incident opens with the first fault and closes after <paramref name="RecoveryPeriod"/> without faults. After repeated recent outages of
-/// an endpoint, that period is one minute, so that flapping is a single incident. An unrelated fault starts a new incident once the
-/// original faults have cleared.
+/// incident opens with the first fault, and every fault belongs to it until it closes, so incidents cannot overlap. It closes after
+/// <paramref name="RecoveryPeriod"/> without faults, and its end time is that of its last fault. After repeated recent outages of an
+/// endpoint, that period is one minute, so that flapping is a single incident.
 /// </summary>
 internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 {
@@ -32,95 +29,87 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     private static readonly TimeSpan FlappingRecoveryPeriod = TimeSpan.FromMinutes(1);
 
-    /// <summary>A fault that begins within this time of an incident's start belongs to it, because detection takes time.</summary>
-    private static readonly TimeSpan DetectionWindow = TimeSpan.FromSeconds(30);
-
-    /// <summary>The kinds of event that can end an incident, most informative first.</summary>
-    private static readonly EventKind[] RecoveryEventKinds = [EventKind.State, EventKind.Leader, EventKind.SplitBrain, EventKind.Alarm];
+    /// <summary>The other kinds of event that can end an incident if no endpoint recovers, most informative first.</summary>
+    private static readonly EventKind[] RecoveryEventKinds = [EventKind.Leader, EventKind.SplitBrain, EventKind.Alarm];
 
     /// <summary>The latest incident, which has an end time once it is closed. Null if there is none.</summary>
     public Incident? Incident { get; init; }
 
     public bool IsOpen => Incident is { Ended: null };
 
-    /// <summary>The incident that this evaluation closed when it split off a new one, or null.</summary>
-    public Incident? PreviousIncident { get; init; }
+    /// <summary>The earliest time at which the faults of the open or the next incident can begin, or null if there is no limit.</summary>
+    private DateTimeOffset? NotBefore { get; init; }
 
-    /// <summary>When the last fault cleared, and the age of the incident in seconds at that time. Null while there is a fault.</summary>
-    private Recovery? Recovered { get; init; }
-
-    private TimeSpan HealthyDuration { get; init; }
-
-    private string? RecoveryText { get; init; }
+    /// <summary>How long the open incident has been without a fault. Null while it has one.</summary>
+    private TimeSpan? HealthyDuration { get; init; }
 
     private bool HasRecoveredDuringDowntime { get; init; }
 
-    /// <summary>See <see cref="IncidentCostAccumulator"/>.</summary>
-    private DateTimeOffset? LastAcknowledgedAt { get; init; }
+    /// <summary>The outages as measured, before they are fitted into the incident. Null until an evaluation has been added.</summary>
+    private IncidentCostAccumulator? Costs { get; init; }
 
     private StallAttribution Stalls { get; init; } = StallAttribution.None;
 
+    /// <summary>Returns a tracker that continues the incidents of an earlier process, which are in the order in which they began.</summary>
+    public IncidentTracker Restore(IReadOnlyList<Incident> incidents) => this with
+    {
+        Incident = incidents is [.., { Ended: null } open] ? open : null,
+        NotBefore = incidents.Max(GetEarliestNextStart),
+    };
+
     public IncidentTracker Update(Diagnosis diagnosis, EvaluationDelta delta)
     {
-        var faults = FaultFactory.FromDiagnosis(diagnosis, delta.Elapsed);
+        var state = diagnosis.State;
+        var faults = FaultFactory.FromDiagnosis(diagnosis, delta.Elapsed, NotBefore);
         if (!IsOpen && faults.Count == 0)
         {
-            return this with { PreviousIncident = null };
+            return this;
         }
 
-        var next = Advance(diagnosis, delta, faults);
-        if (IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt))
+        var current = IsOpen
+            ? this
+            : new IncidentTracker(RecoveryPeriod) { Incident = IncidentFactory.Open(state, delta, faults), NotBefore = NotBefore };
+        var incident = current.Incident!;
+        var costs = (current.Costs ?? new(incident.Cost, LastAcknowledgedAt: null)).Update(state, delta, isFirst: !IsOpen);
+        var outages = faults.Count == 0 && costs.HiddenUntil is not null ? costs.Cost.WithoutZeroOutage() : costs.Cost;
+        var cost = outages with { WritesFailed = incident.Cost.WritesFailed, SlowestWriteSeconds = incident.Cost.SlowestWriteSeconds };
+        var next = current with
         {
-            next = next.Split(diagnosis.State.TakenAt);
-        }
-
-        // The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime
-        // say nothing about an incident that ended during it.
-        if (next.HasRecoveredDuringDowntime)
-        {
-            return next;
-        }
-
-        var isNew = !IsOpen || next.PreviousIncident is not null;
-        var stalls = (isNew ? StallAttribution.None : Stalls).Add(diagnosis.State, next.Incident!);
-        var measured = IncidentFactory.AddMeasurements(next.Incident!, diagnosis);
-        return next with { Incident = stalls.Apply(measured, diagnosis.State), Stalls = stalls };
+            Incident = IncidentFactory.Extend(incident with { Cost = cost }, state, delta, faults),
+            Costs = costs,
+            HasRecoveredDuringDowntime = current.HasRecoveredDuringDowntime && faults.Count == 0,
+        };
+        next = next.AddMeasurements(diagnosis);
+        return faults.Count > 0 ? next with { HealthyDuration = null } : next.CloseIfRecovered(state, delta.Elapsed);
     }
 
-    private IncidentTracker Advance(Diagnosis diagnosis, EvaluationDelta delta, List<Fault> faults)
+    /// <summary>
+    /// The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime say
+    /// nothing about an incident that ended during it.
+    /// </summary>
+    private IncidentTracker AddMeasurements(Diagnosis diagnosis)
     {
-        var state = diagnosis.State;
-        var isFirst = !IsOpen;
-        var previous = isFirst ? IncidentFactory.Open(state, delta, faults) : Incident!;
-        var costs = new IncidentCostAccumulator(previous.Cost, isFirst ? null : LastAcknowledgedAt).Update(state, delta, isFirst);
-        var incident = IncidentFactory.Extend(previous, state, delta, faults) with { Cost = costs.Cost };
-        var next = this with
+        if (HasRecoveredDuringDowntime)
         {
-            PreviousIncident = null,
-            Incident = incident,
-            LastAcknowledgedAt = costs.LastAcknowledgedAt,
-        };
-        if (faults.Count > 0)
-        {
-            return next with { Recovered = null, HealthyDuration = TimeSpan.Zero, RecoveryText = null, HasRecoveredDuringDowntime = false };
+            return this;
         }
 
-        var recovered = Recovered ?? new Recovery(state.TakenAt, incident.DurationSeconds);
-        var healthyDuration = Recovered is null ? TimeSpan.Zero : HealthyDuration + delta.Elapsed;
-        var recoveryText = RecoveryText ?? FindRecoveryText(incident, state.TakenAt);
-        var requiredDuration = HasRepeatedOutages(state) ? FlappingRecoveryPeriod : RecoveryPeriod;
-        if (healthyDuration >= requiredDuration)
+        var stalls = Stalls.Add(diagnosis.State, Incident!);
+        var measured = IncidentFactory.AddMeasurements(Incident!, diagnosis);
+        return this with { Incident = stalls.Apply(measured, diagnosis.State), Stalls = stalls };
+    }
+
+    private IncidentTracker CloseIfRecovered(ClusterState state, TimeSpan elapsed)
+    {
+        var incident = Incident!;
+        var healthyDuration = HealthyDuration + elapsed ?? TimeSpan.Zero;
+        if (healthyDuration < (HasRepeatedOutages(state) ? FlappingRecoveryPeriod : RecoveryPeriod))
         {
-            incident = incident with
-            {
-                Ended = recovered.At,
-                EndedBy = recoveryText ?? "all faults cleared",
-                DurationSeconds = recovered.Age,
-                Cost = GetFinalCost(incident, state),
-            };
+            return this with { HealthyDuration = healthyDuration };
         }
 
-        return next with { Incident = incident, Recovered = recovered, HealthyDuration = healthyDuration, RecoveryText = recoveryText };
+        var endedBy = HasRecoveredDuringDowntime ? RecoveredDuringDowntime : DescribeRecovery(incident, state);
+        return (this with { Incident = incident with { Cost = GetFinalCost(incident, state) } }).Close(state.TakenAt, endedBy);
     }
 
     /// <summary>No outage is measured while the cluster is unseen. Afterward, its member list is known.</summary>
@@ -137,90 +126,27 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             return cost with { NotWritableSeconds = Math.Round(measured + unseen.Seconds, 3) };
         }
 
-        // The other members may have been down too, so a total of zero would claim too much.
-        return cost.NotWritableSeconds == 0 ? cost with { NotWritableSeconds = null } : cost;
+        return cost.WithoutZeroOutage(); // The other members may have been down too.
     }
 
-    /// <summary>Returns the text of the event that ended the incident, or null if there is none yet.</summary>
-    private string? FindRecoveryText(Incident incident, DateTimeOffset now)
+    /// <summary>Describes the event that ended the incident. A slow endpoint becomes healthy a few probes after its fault ends.</summary>
+    private static string DescribeRecovery(Incident incident, ClusterState state)
     {
-        // An endpoint that was slow returns to the healthy state a few probes after its fault has cleared.
-        var kinds = Recovered is null ? RecoveryEventKinds : [EventKind.State];
-        var recovery = kinds.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == now))
+        var end = incident.RecoveredAt;
+        var recoveries = incident.Timeline.Where(e => e.Kind == EventKind.State && e.At >= end && IsRecovery(e)).ToList();
+        if (state.FindEndpoint(recoveries.LastOrDefault(e => e.At == recoveries[0].At)?.Endpoint) is { } endpoint)
+        {
+            return $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is healthy again";
+        }
+
+        var recovery = RecoveryEventKinds.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == end))
             .FirstOrDefault(e => e is not null);
 
         // A removed endpoint is no longer probed, so it has no recovery event.
-        return recovery?.Text ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text;
-    }
+        recovery ??= incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null, After: null });
+        return recovery?.Text ?? "all faults cleared";
 
-    /// <summary>
-    /// Whether the ongoing faults are unrelated to the faults that opened the incident. The original faults must have cleared before the
-    /// ongoing ones began, or must have been clear for a while. A stall is detected one timeout after it begins, and its consequences may
-    /// have cleared by then.
-    /// </summary>
-    private bool ShouldSplit(Incident incident, DateTimeOffset now)
-    {
-        // A rollback shows only once the members are back, so it belongs to the incident in which they were down.
-        var faults = incident.Faults
-            .Where(f => f.Definition.Specificity != Specificity.Consequence && f.Definition != RestoreFinding.RolledBack)
-            .ToLookup(f => f.Until is null);
-        var ongoing = faults[true];
-        var resolved = faults[false].ToList();
-        return resolved.Count > 0
-            && ongoing.Any(f => f.Definition.Specificity == Specificity.Specific)
-            && ongoing.All(f => resolved.TrueForAll(o => o.Endpoint != f.Endpoint))
-            && ongoing.All(f => BeganAfterRecovery(f) || f.Since - incident.Began > DetectionWindow)
-            && (Recovered is not null || resolved.TrueForAll(o => now - o.Until >= RecoveryPeriod));
-
-        bool BeganAfterRecovery(Fault fault) => Recovered is { } recovered && fault.Since >= recovered.At;
-    }
-
-    /// <summary>Closes the incident and moves the ongoing faults to a new one, which begins with the earliest specific fault.</summary>
-    private IncidentTracker Split(DateTimeOffset now)
-    {
-        var incident = Incident!;
-        var recorded = incident.Faults;
-        var began = recorded.Where(f => f.Until is null && f.Definition.Specificity == Specificity.Specific).Min(f => f.Since);
-        List<Fault> ongoing = [.. recorded.Where(f => f.Until is null).Select(f => f.Since >= began ? f : f with
-        {
-            Since = began, // The consequence now belongs to the new cause.
-            Seconds = Math.Min(f.Seconds, (now - began).TotalSeconds),
-        })];
-        var ended = recorded.Max(f => f.Until) ?? began;
-        var closed = incident with
-        {
-            Ended = ended,
-            EndedBy = incident.Timeline.LastOrDefault(e => e.Kind == EventKind.State && e.At <= ended)?.Text
-                ?? "the faults of this incident cleared",
-            DurationSeconds = Math.Round(Math.Max(0, incident.DurationSeconds - (now - ended).TotalSeconds), 3),
-            Faults = IncidentCause.Mark([.. recorded.Where(f => f.Until is not null)]),
-            Cost = incident.Cost with { Endpoints = [.. incident.Cost.Endpoints.Where(e => !IsOngoing(e))] },
-        };
-        return this with
-        {
-            PreviousIncident = closed,
-            Incident = new Incident
-            {
-                Id = IncidentFactory.CreateId(incident.Cluster, began),
-                Cluster = incident.Cluster,
-                Began = began,
-                DurationSeconds = Math.Round(ongoing.Max(f => f.Seconds), 3),
-                Faults = ongoing,
-                Cost = new IncidentCost
-                {
-                    NotWritableSeconds = incident.Cost.NotWritableSeconds is null ? null : 0,
-                    Endpoints = [.. incident.Cost.Endpoints.Where(IsOngoing)],
-                },
-                Timeline = [.. incident.Timeline.Where(e => e.At >= began)],
-            },
-            LastAcknowledgedAt = null,
-            Recovered = null,
-            HealthyDuration = TimeSpan.Zero,
-            RecoveryText = null,
-            HasRecoveredDuringDowntime = false,
-        };
-
-        bool IsOngoing(EndpointCost cost) => ongoing.Exists(f => f.Endpoint == cost.Endpoint);
+        static bool IsRecovery(TimelineEvent change) => change.After == EndpointState.Healthy.Label();
     }
 
     /// <summary>
@@ -239,33 +165,45 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             Incident = open with
             {
                 Began = open.Began + offset,
-                Faults = [.. open.Faults.Select(f => f with { Since = f.Since + offset, Until = f.Until + offset })],
+                Faults = [.. open.Faults.Select(ShiftFault)],
                 Timeline = [.. open.Timeline.Select(e => e with { At = e.At + offset })],
             },
-            LastAcknowledgedAt = LastAcknowledgedAt is { } last && last > DateTimeOffset.MinValue ? last + offset : LastAcknowledgedAt,
-            Recovered = Recovered is { } recovered ? recovered with { At = recovered.At + offset } : null,
+            Costs = Costs?.ShiftTimestamps(offset),
         };
+
+        Fault ShiftFault(Fault f) => f with { Since = f.Since + offset, Until = f.Until + offset, LastSlowAt = f.LastSlowAt + offset };
     }
 
     /// <summary>
-    /// Processes the first evaluation after exporter downtime, during which the incident may have ended. The usual recovery period still
-    /// applies, because slow endpoints and stalled watches are detected only after several ticks.
+    /// Prepares the open incident for the first evaluation after exporter downtime. If the subject of its cause has no fault now, the
+    /// faults end when they were last observed. A short downtime keeps the incident open, because some faults are detected only after
+    /// several ticks.
     /// </summary>
-    public IncidentTracker UpdateAfterDowntime(Diagnosis diagnosis, EvaluationDelta delta)
+    public IncidentTracker ResumeAfterDowntime(Diagnosis diagnosis, DateTimeOffset lastSeen)
     {
-        var restored = Incident is { } incident ? incident with { Faults = [.. incident.Faults.Select(RestoreTimeAsCause)] } : null;
-        var next = (this with { Incident = restored }).Update(diagnosis, delta);
-        if (!next.IsOpen || next.Recovered is null)
+        if (Incident is not { Ended: null } open)
+        {
+            return this;
+        }
+
+        var restored = open with { Faults = [.. open.Faults.Select(RestoreTimeAsCause)] };
+        if (FaultFactory.FromDiagnosis(diagnosis, TimeSpan.Zero).Exists(fault => fault.Endpoint == open.Cause.Endpoint)
+            && open.RecoveredAt is null)
+        {
+            return this with { Incident = restored };
+        }
+
+        var next = this with
+        {
+            Incident = IncidentFactory.EndFaults(restored, lastSeen),
+            HasRecoveredDuringDowntime = open.RecoveredAt is null,
+        };
+        if (diagnosis.State.TakenAt - lastSeen < RecoveryPeriod)
         {
             return next;
         }
 
-        return next with
-        {
-            Incident = next.Incident! with { MemberMetrics = Incident?.MemberMetrics },
-            RecoveryText = RecoveredDuringDowntime,
-            HasRecoveredDuringDowntime = true,
-        };
+        return next.Close(lastSeen, next.HasRecoveredDuringDowntime ? RecoveredDuringDowntime : DescribeRecovery(open, diagnosis.State));
     }
 
     /// <summary>The journal records only which fault was the cause, so that fault gets its whole time.</summary>
@@ -279,11 +217,19 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         return fault with { TimeAsCause = new(fault.Seconds, SevereSeconds: fault.IsCritical ? fault.Seconds : 0) };
     }
 
-    /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>
-    public IncidentTracker Close(DateTimeOffset at, string reason) =>
-        IsOpen ? this with { Incident = Incident! with { Ended = at, EndedBy = reason } } : this;
+    /// <summary>Closes the open incident. Faults that are still ongoing end at the given time.</summary>
+    public IncidentTracker Close(DateTimeOffset at, string reason)
+    {
+        var closed = IncidentFactory.Close(Incident!, at, reason);
+        return this with { Incident = closed, NotBefore = GetEarliestNextStart(closed) };
+    }
+
+    /// <summary>The ID of an incident is the second in which it began, so the next one must begin in another.</summary>
+    private static DateTimeOffset? GetEarliestNextStart(Incident incident)
+    {
+        var nextSecond = incident.Began.AddSeconds(1);
+        return incident.Ended < nextSecond ? nextSecond : incident.Ended;
+    }
 
     private static bool HasRepeatedOutages(ClusterState state) => state.Endpoints.Any(e => e.Outages.Spans.Length > 1);
-
-    private readonly record struct Recovery(DateTimeOffset At, double Age);
 }

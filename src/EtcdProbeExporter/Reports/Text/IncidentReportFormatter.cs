@@ -178,6 +178,10 @@ internal static class IncidentReportFormatter
             text.Append("| ").AppendJoin(" | ", cells.Prepend(label).Select(EscapeMarkdown)).Append(" |\n");
     }
 
+    /// <summary>Formats when a fault began and ended, because one incident can hold several unrelated faults.</summary>
+    public static string FormatPeriod(Fault fault, Func<DateTimeOffset, string> formatTime) =>
+        fault.Until is { } until ? $"{formatTime(fault.Since)} to {formatTime(until)}" : $"since {formatTime(fault.Since)}";
+
     private static string FormatPeriod(Incident incident, DateTimeOffset now)
     {
         var began = DisplayFormat.FormatTimestamp(incident.Began);
@@ -196,7 +200,9 @@ internal static class IncidentReportFormatter
         var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
         yield return new("when", FormatPeriod(incident, now));
         var cause = incident.Cause;
-        yield return new("cause", IncidentHeadline.DescribeFault(cause, incident));
+        var spansIncident = cause.Since == incident.Began && cause.Until == incident.RecoveredAt;
+        var period = spansIncident ? "" : $"{FormatPeriod(cause, formatTime)} ";
+        yield return new("cause", $"{period}{IncidentHeadline.DescribeFault(cause, incident)}");
         var others = incident.Faults.Where(f => f != cause).OrderBy(f => f.Since);
         foreach (var faults in others.GroupBy(f => f.Definition.Name))
         {
@@ -204,7 +210,7 @@ internal static class IncidentReportFormatter
             var name = IncidentHeadline.GetSubject(first);
             var members = faults.Select(IncidentHeadline.GetSubject).Where(other => other != name).Distinct().ToList();
             var suffix = members.Count > 0 ? $" (likewise {DisplayFormat.JoinNames(members)})" : "";
-            yield return new("also", $"{formatTime(first.Since)} {IncidentHeadline.DescribeFault(first, incident)}{suffix}");
+            yield return new("also", $"{FormatPeriod(first, formatTime)} {IncidentHeadline.DescribeFault(first, incident)}{suffix}");
         }
 
         yield return new("impact", FormatImpact(incident));

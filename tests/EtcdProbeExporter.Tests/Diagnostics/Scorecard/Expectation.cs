@@ -3,6 +3,7 @@ using EtcdProbeExporter.FaultInjection.Exporters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
 using EtcdProbeExporter.Incidents.Timeline;
+using EtcdProbeExporter.Tests.Incidents;
 using static EtcdProbeExporter.Tests.Diagnostics.Scorecard.Replay;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
@@ -47,6 +48,22 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
     public static Expectation HeadlineAgreesWithWrites { get; } = new(replay =>
         HeadlineChecker.Check(replay.Evaluations.Select(e => HeadlineSample.FromReport(TimeSpan.FromSeconds(e.Time), e.Report)))
             .Select(wrong => wrong.ToString()).FirstOrDefault());
+
+    /// <inheritdoc cref="IncidentInvariants"/>
+    public static Expectation IncidentsAgreeWithProbes { get; } = new(replay =>
+        IncidentInvariants.FindViolations([.. replay.Evaluations.Select(e => e.Report)]).FirstOrDefault());
+
+    /// <summary>If the fault is repaired, its incident ends no more than two probe intervals later.</summary>
+    public static Expectation IncidentEndsWithTheFault { get; } = new(replay =>
+    {
+        if (!replay.Marks.TryGetValue(InputRecording.End, out var repaired) || replay.Last.Incidents is not [.., { RecoveredAt: { } end }])
+        {
+            return null;
+        }
+
+        var delay = replay.Evaluations[^1].Time - (replay.Last.TakenAt - end).TotalSeconds - repaired;
+        return delay <= 10 ? null : $"the incident ended {delay:0} s after the fault";
+    });
 
     /// <summary>While a resource is blamed for a fault, the comparison never says that no signal moved.</summary>
     public static Expectation BlameAgreesWithChanges { get; } = Always(

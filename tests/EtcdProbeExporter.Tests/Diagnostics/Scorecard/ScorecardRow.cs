@@ -13,6 +13,8 @@ internal sealed record ScorecardRow(string Scenario, params Expectation[] Expect
         .Append(Expectation.AgreesOnTheCause)
         .Append(Expectation.HeadlineAgreesWithWrites)
         .Append(Expectation.PairsLeaderAndTerm)
+        .Append(Expectation.IncidentsAgreeWithProbes)
+        .Append(Expectation.IncidentEndsWithTheFault)
         .Select(expectation => expectation.FindViolation(replay))
         .OfType<string>();
 }

@@ -74,6 +74,26 @@ public sealed class IncidentCauseTests
         Recover().Cause.Endpoint.Should().Be("m2:2379");
     }
 
+    /// <summary>With one probed member, a lost quorum shows only as that member having no leader.</summary>
+    [Fact]
+    public void Moment_of_catching_up_does_not_explain_a_long_time_without_a_leader()
+    {
+        Observe(70, Finding.CreateFault(ClusterCauses.NoLeader, null, "no leader"));
+        _now += FaultFactory.MaxLookback; // The fixed probe results of the next finding then say nothing about its beginning.
+        Observe(1, LeaderCauses.Rejoining, "catching up");
+
+        Recover().Sentence.Should().StartWith($"The cluster {ClusterCauses.NoLeader.PastTense}.");
+    }
+
+    [Fact]
+    public void Earlier_slowness_does_not_explain_a_longer_time_without_a_leader()
+    {
+        Observe(20, SlownessCauses.Slow, "slow");
+        Observe(40, Finding.CreateFault(ClusterCauses.NoLeader, null, "no leader"));
+
+        Recover().Cause.Definition.Should().Be(ClusterCauses.NoLeader);
+    }
+
     [Fact]
     public void Resolved_fault_is_not_described_by_its_last_seconds()
     {
@@ -127,7 +147,7 @@ public sealed class IncidentCauseTests
         var (state, stored) = (TestClusters.HungLeader(), JournalLine.Parse(Encoding.UTF8.GetString(line.ToBytes()))!.Incident);
         var slow = Finding.CreateFault(SlownessCauses.Slow, "m2:2379", "slow");
         _tracker = new IncidentTracker(TimeSpan.FromSeconds(10)) { Incident = stored }
-            .UpdateAfterDowntime(new Diagnosis(state, [slow], null) { MostUrgentFault = slow }, EvaluationDelta.Empty);
+            .ResumeAfterDowntime(new Diagnosis(state, [slow], null) { MostUrgentFault = slow }, lastSeen: _now);
 
         Observe(3, slow);
 
@@ -155,7 +175,7 @@ public sealed class IncidentCauseTests
                 {
                     MostUrgentFault = findings.FirstOrDefault(),
                 },
-                new EvaluationDelta([], second, default) { TotalElapsed = second });
+                new EvaluationDelta([], second));
         }
 
         return _tracker.Incident!;

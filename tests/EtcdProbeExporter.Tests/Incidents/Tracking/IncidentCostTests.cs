@@ -27,17 +27,17 @@ public sealed class IncidentCostTests
     /// <summary>Some faults are detected only after several ticks, so writes fail before the incident opens.</summary>
     [Theory]
     [InlineData(5, 2)]
-    [InlineData(119, 2)]
-    [InlineData(125, 0)]
-    public void Writes_that_failed_shortly_before_the_incident_count_toward_its_cost(int healthySeconds, int failed)
+    [InlineData(-100, 0)]
+    public void Failed_writes_count_from_the_beginning_of_the_incident(int failedAt, int failed)
     {
-        _recorder.Record(TestClusters.Healthy());
+        _recorder.AdvanceWallClock(TimeSpan.FromSeconds(failedAt));
         _recorder.ReportPut(5, FailureReason.Timeout);
         _recorder.ReportPut(5, FailureReason.Timeout);
-        _recorder.Record(TestClusters.Healthy(), healthySeconds);
+        _recorder.Record(TestClusters.Healthy(), 10 - failedAt);
 
         _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 2, 1));
 
+        _recorder.LatestIncident.Began.Should().BeCloseTo(TestClusters.Now, TimeSpan.FromSeconds(1));
         _recorder.LatestIncident.Cost.WritesFailed.Should().Be(failed);
     }
 

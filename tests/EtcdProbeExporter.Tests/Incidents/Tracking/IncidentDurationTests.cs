@@ -26,9 +26,8 @@ public sealed class IncidentDurationTests
 
     [Theory]
     [InlineData(3, "3 s")]
-    [InlineData(21, "21 s")]
-    [InlineData(31, "27 s")] // The last acknowledged write precedes the first failed one by up to an interval.
-    public void Write_outage_keeps_a_shorter_duration_but_never_exceeds_the_incident(double seconds, string expected)
+    [InlineData(23.6, "24 s")]
+    public void Write_outage_is_shown_as_it_is_stored(double seconds, string expected)
     {
         _recorder.Record(TestClusters.Healthy());
         _recorder.Record(TestClusters.HungLeader(), 20);

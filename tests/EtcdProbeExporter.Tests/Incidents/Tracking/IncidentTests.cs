@@ -264,10 +264,9 @@ public sealed class IncidentTests
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 10);
 
         recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m3", ProcessCauses.Down))
-            .And.Mention("through m3", Phrases.HaveFailed, "9 s", Phrases.StillWritable).And.NotContainAny("m1", "m2");
-        recorder.History.Incidents.Select(i => i.Cause.Endpoint).Should().Equal("m1:2379", "m2:2379", "m3:2379");
-        recorder.History.Incidents.SkipLast(1).Should()
-            .OnlyContain(i => i.Ended != null && i.Sentence.Mentions(ProcessCauses.Down.PastTense));
+            .And.Mention("through m3", Phrases.HaveFailed, "9 s", Phrases.StillWritable)
+            .And.Mention(Resolved("m1", ProcessCauses.Down), Phrases.Recovered, Resolved("m2", ProcessCauses.Down), Phrases.Recovered);
+        recorder.History.Incidents.Should().ContainSingle();
     }
 
     [Fact]
@@ -324,7 +323,7 @@ public sealed class IncidentTests
 
     /// <summary>The two faults overlap, and the second continues long after the first has cleared.</summary>
     [Fact]
-    public void Fault_that_outlasts_the_original_faults_becomes_a_separate_incident()
+    public void Fault_that_outlasts_the_original_faults_stays_in_their_incident_with_its_own_period()
     {
         var recorder = new TestIncidentRecorder { UsesFreshResults = true };
         recorder.Record(TestClusters.Healthy());
@@ -332,10 +331,10 @@ public sealed class IncidentTests
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1, 2), 5);
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 2), 20);
 
-        recorder.History.Incidents.Select(i => (i.Cause.Endpoint, i.Ended is null, Math.Round(i.DurationSeconds))).Should()
-            .Equal(("m1:2379", false, 45), ("m2:2379", true, 24));
-        recorder.LatestIncident.Cost.Endpoints.Select(e => (e.Endpoint, Math.Round(e.NotWritableSeconds))).Should().Equal(("m2:2379", 24));
-        recorder.Lines.Should().ContainSingle(l => l.Incident != null && l.Incident.Ended != null);
+        var incident = recorder.History.Incidents.Should().ContainSingle().Subject;
+        incident.Cause.Endpoint.Should().Be("m2:2379");
+        incident.Faults.Where(f => f.Endpoint is not null).Select(f => (f.Endpoint, f.Until is null, Math.Round(f.Seconds))).Should()
+            .Equal(("m1:2379", false, 44), ("m2:2379", true, 24));
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class IncidentReportFormatterTests
             [_recorder.LatestIncident with { Began = TestClusters.Now.AddHours(-4) }], TestClusters.Now, null, 100);
 
         text.Should().Contain("\n    2026-03-01 03:00:02  m2 ")
-            .And.Contain("  also        2026-03-01 02:59:55 m1 ")
+            .And.Contain("  also        2026-03-01 02:59:55 to 2026-03-01 03:00:22 m1 ")
             .And.NotContain("\n    03:");
     }
 

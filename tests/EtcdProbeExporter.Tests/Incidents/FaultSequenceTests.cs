@@ -1,0 +1,99 @@
+using EtcdProbeExporter.Incidents.Tracking;
+using static EtcdProbeExporter.Tests.Incidents.FaultSequence;
+using static EtcdProbeExporter.Tests.Incidents.SimulatedFaultKind;
+
+namespace EtcdProbeExporter.Tests.Incidents;
+
+/// <summary>Compares the incidents of simulated sequences of faults with what really happened.</summary>
+public sealed class FaultSequenceTests
+{
+    private const int Tolerance = 2 * Interval;
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("TEST_ALL") == "true" ? 100 : 15)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void Incidents_cover_exactly_the_faults_of_a_generated_sequence(int seed)
+    {
+        var faults = Generate(new Random(seed));
+        var sequence = new FaultSequence(faults);
+
+        var incidents = Replay(sequence);
+
+        var because = $"the faults were {sequence}";
+        faults.Should().OnlyContain(fault => incidents.Count(incident => Covers(incident, fault)) == 1, because);
+        foreach (var incident in incidents)
+        {
+            var covered = faults.FindAll(fault => Covers(incident, fault));
+            covered.Should().NotBeEmpty(because);
+            var from = covered.Min(fault => fault.From);
+            var to = covered.Max(fault => fault.To);
+            var outage = Enumerable.Range(from, to - from).Count(second => !sequence.HasQuorum(second));
+            ToSeconds(incident.Began).Should().BeApproximately(from, Tolerance, because);
+            ToSeconds(incident.Ended!.Value).Should().BeApproximately(to, Tolerance, because);
+            (incident.Cost.NotWritableSeconds ?? 0).Should().BeApproximately(outage, Tolerance * incident.Cost.WriteOutages, because);
+            incident.Sentence.Contains("lost quorum", StringComparison.Ordinal).Should().Be(outage > 0, because);
+            (incident.Cost.WritesFailed > 0).Should().Be(covered.Exists(fault => fault.Kind == Down), because);
+        }
+    }
+
+    [Fact]
+    public void Member_that_restarts_again_after_an_outage_stays_in_that_incident()
+    {
+        var incidents = Replay(new(new(Down, 2, 60, 150), new(Down, 3, 80, 150), new(Down, 1, 100, 150), new(Down, 3, 180, 195)));
+
+        incidents.Should().ContainSingle().Which.Sentence.Should().Mention("lost quorum", Phrases.OnAllEndpoints);
+    }
+
+    [Fact]
+    public void Wrong_password_is_no_outage_and_leaves_it_unknown_whether_clients_could_write()
+    {
+        var incident = Replay(new(new SimulatedFault(WrongPassword, 1, 60, 120))).Should().ContainSingle().Subject;
+
+        (incident.Cost.NotWritableSeconds, incident.Cost.WritesFailed).Should().Be((null, 0));
+        incident.Sentence.Should().Contain("not known whether clients could write");
+        incident.Faults.Should().NotContain(fault => fault.Definition.StopsWrites);
+    }
+
+    [Fact]
+    public void Outage_is_reported_although_the_password_was_wrong_for_longer()
+    {
+        var incidents = Replay(new(new(WrongPassword, 1, 60, 200), new(Down, 2, 210, 240), new(Down, 3, 210, 240)));
+
+        var incident = incidents.Should().ContainSingle().Subject;
+        incident.Cost.NotWritableSeconds.Should().BeApproximately(30, Tolerance);
+        incident.Sentence.Should().Mention("lost quorum", Phrases.OnAllEndpoints).And.NotContain("not known");
+        incident.Faults.Where(fault => fault.Member == "m2").Select(fault => fault.State).Should().Equal("unauthorized", "unreachable");
+    }
+
+    private static IReadOnlyList<Incident> Replay(FaultSequence sequence)
+    {
+        var reports = sequence.Replay();
+        IncidentInvariants.FindViolations(reports).Take(1).Should().BeEmpty($"the faults were {sequence}");
+        reports[^1].Incident.Should().BeNull($"the faults were {sequence}");
+        return reports[^1].Incidents;
+    }
+
+    private static bool Covers(Incident incident, SimulatedFault fault) =>
+        ToSeconds(incident.Began) < fault.To && ToSeconds(incident.Ended!.Value) > fault.From;
+
+    /// <summary>Returns faults that follow each other within or after the recovery period. Members also go down together.</summary>
+    private static List<SimulatedFault> Generate(Random random)
+    {
+        var faults = new List<SimulatedFault>();
+        for (var i = 0; i < 4; i++)
+        {
+            var from = faults.Select(fault => fault.To).Append(50).Max() + random.Next(10, 130);
+            var to = from + random.Next(30, 80);
+            var follower = random.Next(2, 4);
+            var kind = random.GetItems([Down, Down, Slow, Foreign, WrongPassword], 1)[0];
+            faults.Add(new SimulatedFault(kind, follower, from, to));
+            if (kind == Down && random.Next(2) == 0)
+            {
+                faults.Add(new SimulatedFault(Down, 5 - follower, from + random.Next(10), to + random.Next(-5, 60)));
+            }
+        }
+
+        return faults;
+    }
+}
