@@ -17,10 +17,13 @@ internal sealed class IncidentStore(TimeProvider time, JournalFile? journal = nu
 
     private readonly ConcurrentDictionary<string, IncidentRecorder> _clusters = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<TimelineEvent> _exporterEvents = new();
-    private volatile JournalContent? _restored = journal?.TakeRestoredContent();
+    private volatile Task<JournalContent>? _restoring = journal?.TakeRestoredContentAsync();
 
     /// <summary>The current time on the clock that timestamps the events.</summary>
     public DateTimeOffset Now => time.GetUtcNow();
+
+    /// <summary>Completes once the clusters of the first configuration have their history. The journal is read in the background.</summary>
+    public Task Restoring { get; private set; } = Task.CompletedTask;
 
     /// <summary>The number of journal lines not yet written, or null if there is no journal.</summary>
     public int? PendingLines => journal?.PendingLines;
@@ -56,15 +59,13 @@ internal sealed class IncidentStore(TimeProvider time, JournalFile? journal = nu
     /// </summary>
     public void RetainClusters(IReadOnlyCollection<string> clusters)
     {
-        foreach (var line in _restored?.IncidentLines.Where(journal!.Writer.Owns) ?? [])
+        journal?.RetainClusters(clusters);
+        if (_restoring is { } restoring)
         {
-            if (line.Incident is { Ended: null } open && !clusters.Contains(open.Cluster))
-            {
-                Write(new JournalLine { At = Now, Incident = open with { Ended = line.At, EndedBy = ClusterRemovedReason } });
-            }
+            _restoring = null;
+            Restoring = Task.WhenAll([CloseRemovedAsync(restoring, clusters), .. _clusters.Values.Select(c => c.Restoring)]);
         }
 
-        _restored = null;
         foreach (var removed in _clusters.Keys.Except(clusters))
         {
             if (_clusters.TryRemove(removed, out var recorder))
@@ -104,16 +105,36 @@ internal sealed class IncidentStore(TimeProvider time, JournalFile? journal = nu
     private IncidentRecorder CreateRecorder(string name)
     {
         var recorder = new IncidentRecorder(name, time, Write);
-        if (_restored is { } restored && restored.GetLastSeen(name, journal!.Writer) is { } lastSeen)
+        if (_restoring is { } restoring)
         {
-            recorder.Restore(
-                [.. restored.Events.Where(e => e.Cluster == name)],
-                [.. restored.Incidents.Where(i => i.Cluster == name)],
-                lastSeen,
-                firstSeen: restored.Events.Count > 0 ? restored.Events[0].At : null);
+            recorder.Restoring = RestoreAsync(restoring, recorder);
         }
 
         return recorder;
+    }
+
+    private async Task RestoreAsync(Task<JournalContent> restoring, IncidentRecorder recorder)
+    {
+        var restored = await restoring;
+        if (restored.GetLastSeen(recorder.Cluster, journal!.Writer) is { } lastSeen)
+        {
+            recorder.Restore(
+                [.. restored.Events.Where(e => e.Cluster == recorder.Cluster)],
+                [.. restored.Incidents.Where(i => i.Cluster == recorder.Cluster)],
+                lastSeen,
+                firstSeen: restored.Events.Count > 0 ? restored.Events[0].At : null);
+        }
+    }
+
+    private async Task CloseRemovedAsync(Task<JournalContent> restoring, IReadOnlyCollection<string> clusters)
+    {
+        foreach (var line in (await restoring).IncidentLines.Where(journal!.Writer.Owns))
+        {
+            if (line.Incident is { Ended: null } open && !clusters.Contains(open.Cluster))
+            {
+                Write(new JournalLine { At = Now, Incident = IncidentFactory.Close(open, line.At, ClusterRemovedReason) });
+            }
+        }
     }
 
     private void Write(JournalLine line) => journal?.Add(line);

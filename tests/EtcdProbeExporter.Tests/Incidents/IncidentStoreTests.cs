@@ -53,7 +53,8 @@ public sealed class IncidentStoreTests : IDisposable
         await RunAsync(_ => { }, "b");
 
         var journal = Open();
-        var incident = journal.TakeRestoredContent()!.Incidents.Should().ContainSingle().Subject;
+        journal.RetainClusters([]);
+        var incident = (await journal.TakeRestoredContentAsync()!).Incidents.Should().ContainSingle().Subject;
         await journal.DisposeAsync();
 
         incident.Cluster.Should().Be("a");
@@ -86,6 +87,7 @@ public sealed class IncidentStoreTests : IDisposable
         }
 
         history.RetainClusters(clusters);
+        await history.Restoring;
         scenario(history);
         history.Stop();
         // A journal waits only briefly when it is disposed.

@@ -26,14 +26,13 @@ internal sealed class RotatingFile
         "utf-8", EncoderFallback.ReplacementFallback, new DecoderReplacementFallback("\u0001"));
 
     private readonly string _path;
-    private readonly long _maxFileSize;
 
     /// <param name="path">The file, which is created if it does not exist. Its directory must exist.</param>
     /// <param name="maxTotalSize">The maximum combined size of the file and its rotated copy, in bytes.</param>
     public RotatingFile(string path, long maxTotalSize)
     {
         _path = path;
-        _maxFileSize = maxTotalSize / 2;
+        MaxFileSize = maxTotalSize / 2;
         try
         {
             Open(path).Dispose();
@@ -43,6 +42,9 @@ internal sealed class RotatingFile
             OpenError = e.Message; // These errors can be temporary, so every append tries again.
         }
     }
+
+    /// <summary>The size in bytes at which the current file is rotated.</summary>
+    public long MaxFileSize { get; }
 
     /// <summary>The error if the disk was full or read-only at construction, or null if the file could be opened.</summary>
     public string? OpenError { get; }
@@ -61,34 +63,36 @@ internal sealed class RotatingFile
         }
     }
 
-    /// <summary>
-    /// Reads the lines of the rotated file and then of the current file. The first and last lines may be incomplete. A missing file has no
-    /// lines.
-    /// </summary>
+    /// <summary>Reads the lines of the rotated file and then of the current file. Lines may be incomplete, and files missing.</summary>
     /// <param name="path">The path of the current file.</param>
-    /// <param name="maxBytes">The maximum number of bytes to read, counted from the end.</param>
-    public static IEnumerable<string> ReadLines(string path, long maxBytes = long.MaxValue)
+    /// <param name="includesRotated">Whether to read the rotated file too.</param>
+    public static IEnumerable<string> ReadLines(string path, bool includesRotated = true)
     {
         // Another process may rotate the file at any time. In this order, a rotation can repeat lines but cannot hide the latest ones.
         using var current = OpenForReading(path);
-        var remaining = maxBytes - (current?.Length ?? 0);
-        using var rotated = remaining > 0 ? OpenForReading(GetRotatedPath(path)) : null;
-        foreach (var line in ReadTail(rotated, remaining).Concat(ReadTail(current, maxBytes)))
+        using var rotated = includesRotated ? OpenForReading(GetRotatedPath(path)) : null;
+        foreach (var line in ReadLines(rotated).Concat(ReadLines(current)))
         {
             yield return line;
         }
     }
 
+    /// <summary>Returns the lengths of the current and the rotated file. A missing file has the length zero.</summary>
+    public (long Current, long Rotated) GetLengths() => (GetLength(_path), GetLength(GetRotatedPath(_path)));
+
+    /// <summary>Returns whether a file of the given length is rotated before the line is appended.</summary>
+    public bool IsFull(long length, ReadOnlySpan<byte> line) => length > 0 && length + line.Length > MaxFileSize;
+
     /// <summary>Appends a line, and rotates the file first if the line does not fit.</summary>
     /// <param name="line">The line, including its line break.</param>
-    /// <returns>The length of the file before and after the write.</returns>
-    public (long Before, long After) Append(ReadOnlySpan<byte> line)
+    public void Append(ReadOnlySpan<byte> line)
     {
         using (var file = Open(_path))
         {
             if (!IsFull(RandomAccess.GetLength(file), line))
             {
-                return Write(file, line);
+                Write(file, line);
+                return;
             }
 
             // Another process may have rotated the file since it was opened. A second rotation would overwrite all older lines.
@@ -101,12 +105,17 @@ internal sealed class RotatingFile
         }
 
         using var next = Open(_path);
-        return Write(next, line);
+        Write(next, line);
     }
 
-    private bool IsFull(long length, ReadOnlySpan<byte> line) => length > 0 && length + line.Length > _maxFileSize;
+    /// <summary>The file is opened, because <see cref="FileInfo.Length"/> does not follow a symbolic link.</summary>
+    private static long GetLength(string path)
+    {
+        using var file = OpenForReading(path);
+        return file?.Length ?? 0;
+    }
 
-    private static (long Before, long After) Write(SafeFileHandle file, ReadOnlySpan<byte> line)
+    private static void Write(SafeFileHandle file, ReadOnlySpan<byte> line)
     {
         var length = RandomAccess.GetLength(file);
         try
@@ -118,8 +127,6 @@ internal sealed class RotatingFile
             RemovePartialLine(file, length, line);
             throw;
         }
-
-        return (length, RandomAccess.GetLength(file));
     }
 
     private static FileStream? OpenForReading(string path)
@@ -134,14 +141,13 @@ internal sealed class RotatingFile
         }
     }
 
-    private static IEnumerable<string> ReadTail(FileStream? stream, long maxBytes)
+    private static IEnumerable<string> ReadLines(FileStream? stream)
     {
         if (stream is not { Length: > 0 })
         {
             yield break;
         }
 
-        stream.Position = Math.Max(0, stream.Length - maxBytes);
         using var reader = new StreamReader(stream, CorruptionMarkingUtf8);
         while (reader.ReadLine() is { } line)
         {

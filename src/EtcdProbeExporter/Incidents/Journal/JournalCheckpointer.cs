@@ -1,109 +1,97 @@
-using EtcdProbeExporter.Incidents.Tracking;
+using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Incidents.Journal;
 
 /// <summary>
-/// Periodically rewrites the recent incidents of every cluster, with their timelines, so that the end of the journal always contains them.
-/// This is necessary because only the end is read at startup, and each rotation discards the previously rotated file. This class is not
-/// thread-safe.
+/// Appends lines to the journal, and keeps the recent incidents of every cluster in it. An incident is copied only if the journal loses it,
+/// because a rotation discards the previously rotated file, or because another program moves or deletes a file. A start copies nothing.
+/// This class is not thread-safe.
 /// </summary>
 /// <remarks>
-/// Exporters that share the file also repeat each other's incidents, because their writes displace those of an idle or stopped exporter.
-/// The position in the file determines when a checkpoint is due, so they need no coordination.
+/// Exporters that share the file also copy each other's incidents, because their writes displace those of an idle or stopped exporter.
 /// </remarks>
-/// <param name="readJournal">Reads the end of the journal.</param>
-/// <param name="maxBytes">The maximum size of a checkpoint. One is due at each multiple of twice this size.</param>
-internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent restored, Func<JournalContent> readJournal, long maxBytes)
+/// <param name="read">Reads the current file, and also the rotated one if its argument is true.</param>
+/// <param name="isProbed">Returns whether this exporter probes the named cluster.</param>
+internal sealed class JournalCheckpointer(
+    RotatingFile file, JournalWriter writer, Func<bool, JournalContent> read, Func<string, bool> isProbed)
 {
-    private readonly Dictionary<string, List<Incident>> _clusters = restored.IncidentLines.Where(writer.Owns).Select(line => line.Incident!)
-        .GroupBy(i => i.Cluster).ToDictionary(g => g.Key, g => g.TakeLast(Incident.MaxRetained).ToList());
+    /// <summary>Copies leave the rest of a file to new lines. Otherwise, each line would cause another rotation.</summary>
+    private const double MaxCopiedShare = 0.9;
 
-    /// <summary>Kept for a deleted file, because their writer may not return, as after a change of the listen port.</summary>
-    private readonly List<JournalLine> _closedByOthers =
-        [.. restored.IncidentLines.Where(line => !writer.Owns(line) && line.Incident!.Ended is not null)];
+    private readonly LatestIncidents _incidents = new(JournalContent.RestoredIncidents);
+    private Queue<JournalLine>? _copies; // Null unless a checkpoint is due.
+    private (long Current, long Rotated) _lengths = file.GetLengths(); // After this exporter's latest write.
 
-    private bool _isShared = !restored.IncidentLines.All(writer.Owns);
-    private bool _isDue = true; // A process in a crash loop may never write enough to reach a checkpoint.
-    private long? _fileLength; // After this exporter's latest write.
-
-    /// <summary>Records a write, given the length of the file before and after it.</summary>
-    public void OnAppended((long Before, long After) length)
+    /// <summary>Remembers the incidents of other exporters and of earlier processes.</summary>
+    public void Remember(JournalContent content)
     {
-        // logrotate may have compressed the old file, so a new file needs its own checkpoint.
-        var isNewFile = length.Before == 0 || length.Before < _fileLength;
-        var hasCrossedCheckpoint = length.Before / (2 * maxBytes) != length.After / (2 * maxBytes);
-        var hasOtherWriter = length.Before > 0 && _fileLength is { } expected && length.Before != expected;
-        _isDue |= isNewFile || hasCrossedCheckpoint;
-        _isShared |= hasOtherWriter;
-        _fileLength = length.After;
-    }
-
-    /// <summary>Adds the serialized line to the queue, preceded by a checkpoint if one is due.</summary>
-    /// <exception cref="IOException">The journal could not be read. The line was added, and the checkpoint stays due.</exception>
-    public void Serialize(JournalLine line, Queue<byte[]> output)
-    {
-        if (line.Incident is { } incident)
+        foreach (var line in content.IncidentLines)
         {
-            Track(incident);
-        }
-
-        try
-        {
-            if (_isDue)
+            var known = _incidents.Find(line.Incident!);
+            if (known is null || (known.Incident!.Ended is null && !writer.Owns(known)))
             {
-                WriteCheckpoint(line.At, output);
-                _isDue = false;
+                _incidents.Add(line);
             }
         }
-        finally
-        {
-            var stored = line.Incident is { Ended: null } open ? open with { Timeline = [] } : line.Incident;
-            output.Enqueue((line with { Incident = stored, Writer = writer.Id }).ToBytes());
-        }
     }
 
-    private void Track(Incident incident)
+    /// <summary>Remembers the incident of a new line, and returns the line as it is stored.</summary>
+    public byte[] Serialize(JournalLine line)
     {
-        if (!_clusters.TryGetValue(incident.Cluster, out var known))
+        var own = line with { Writer = writer.Id };
+        if (line.Incident is not null)
         {
-            known = [];
-            _clusters.Add(incident.Cluster, known);
+            _incidents.Add(own);
         }
 
-        known.RemoveAll(i => i.Id == incident.Id);
-        known.Add(incident);
-        if (known.Count > Incident.MaxRetained)
+        return (line.Incident is { Ended: null } open ? own with { Incident = open with { Timeline = [] } } : own).ToBytes();
+    }
+
+    /// <summary>Appends a line. The copies are selected first, so that they can follow a rotation at once.</summary>
+    public void Append(byte[] line)
+    {
+        var lengths = file.GetLengths();
+        var isFull = file.IsFull(lengths.Current, line);
+        if (_copies is null && (isFull || lengths.Current < _lengths.Current || lengths.Rotated != _lengths.Rotated))
         {
-            known.RemoveAt(0);
+            _copies = SelectCopies(remaining: read(!isFull));
         }
+
+        file.Append(line);
+        _lengths = file.GetLengths();
+    }
+
+    /// <summary>Appends the next copy. Returns false if none is due, or if there is no room for more.</summary>
+    public bool AppendCopy()
+    {
+        var bytes = _copies is { Count: > 0 } ? _copies.Peek().ToBytes() : null;
+        if (bytes is null || _lengths.Current + bytes.Length > MaxCopiedShare * file.MaxFileSize)
+        {
+            _copies = null;
+            return false;
+        }
+
+        Append(bytes);
+        _copies!.Dequeue();
+        return true;
     }
 
     /// <summary>
-    /// Serializes the latest incident of each cluster, then the second latest, and so on until the size limit is reached.
+    /// Returns the missing incidents: the latest of each cluster, then the second latest, and so on. This exporter's open incidents are
+    /// always copied, because only a copy has their timeline.
     /// </summary>
-    private void WriteCheckpoint(DateTimeOffset now, Queue<byte[]> output)
+    private Queue<JournalLine> SelectCopies(JournalContent remaining)
     {
-        var own = _clusters.Values.SelectMany(c => c).Select(i => new JournalLine { At = now, Incident = i, Writer = writer.Id });
-        var others = _isShared ? readJournal().IncidentLines.Where(line => !writer.Owns(line)).Concat(_closedByOthers) : [];
-        var clusters = own.UnionBy(others, line => line.Incident!.Id).GroupBy(line => line.Incident!.Cluster);
-        var ranked = clusters.SelectMany(lines => SelectLatest(lines).Index()).OrderBy(entry => entry.Index);
-        var remainingBytes = maxBytes;
-        foreach (var (_, line) in ranked)
+        Remember(remaining);
+        _incidents.Remove(line => writer.Owns(line) && !isProbed(line.Incident!.Cluster));
+        var stored = remaining.Incidents.ToDictionary(incident => incident.Id);
+        return new Queue<JournalLine>(_incidents.RankByRecency().Where(IsMissing));
+
+        bool IsMissing(JournalLine line) => stored.GetValueOrDefault(line.Incident!.Id) switch
         {
-            var bytes = line.ToBytes();
-            remainingBytes -= bytes.Length;
-            if (remainingBytes < 0)
-            {
-                return;
-            }
-
-            output.Enqueue(bytes);
-        }
+            null => true,
+            { Ended: null } => line.Incident.Ended is not null || writer.Owns(line),
+            _ => false,
+        };
     }
-
-    /// <summary>Selects the lines of one cluster's incidents to repeat: the open ones first, and then the most recent.</summary>
-    private static IEnumerable<JournalLine> SelectLatest(IEnumerable<JournalLine> lines) => lines
-        .OrderByDescending(line => line.Incident!.Ended is null)
-        .ThenByDescending(line => line.Incident!.Began)
-        .Take(Incident.MaxRetained);
 }

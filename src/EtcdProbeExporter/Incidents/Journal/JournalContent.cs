@@ -8,10 +8,13 @@ namespace EtcdProbeExporter.Incidents.Journal;
 /// <param name="IncidentLines">
 /// One line for each incident, in the order in which they began. It has the full timeline, and is dated when its writer was last seen.
 /// </param>
-/// <param name="LastSeen">When the last line was written, or null if the journal is empty.</param>
+/// <param name="LastSeen">When a writer was last seen, or null if the journal is empty.</param>
 internal sealed record JournalContent(
     IReadOnlyList<TimelineEvent> Events, IReadOnlyList<JournalLine> IncidentLines, DateTimeOffset? LastSeen)
 {
+    /// <summary>The closed incidents that an exporter retains of each cluster, and an open one.</summary>
+    public const int RestoredIncidents = Incident.MaxRetained + 1;
+
     /// <summary>Events up to this long before the first failed request also belong to the incident.</summary>
     private static readonly TimeSpan EventLeadTime = TimeSpan.FromSeconds(5);
 
@@ -24,49 +27,73 @@ internal sealed record JournalContent(
     /// <summary>The writer of each cluster's last event.</summary>
     private Dictionary<string, string> WriterByCluster { get; init; } = [];
 
-    public static JournalContent Parse(IEnumerable<string> lines)
+    public static JournalContent Parse(IEnumerable<string> lines) => Parse(lines, maxIncidents: int.MaxValue, maxEvents: int.MaxValue);
+
+    /// <summary>Keeps only what an exporter holds of each cluster, so that the memory does not depend on the size of the journal.</summary>
+    public static JournalContent ParseRecent(IEnumerable<string> lines) => Parse(lines, RestoredIncidents, IncidentRecorder.MaxEvents);
+
+    private static JournalContent Parse(IEnumerable<string> lines, int maxIncidents, int maxEvents)
     {
-        var events = new List<TimelineEvent>();
-        var incidents = new Dictionary<string, JournalLine>(StringComparer.Ordinal);
+        var events = new Dictionary<string, Queue<(int Position, TimelineEvent Event)>>(StringComparer.Ordinal);
+        var incidents = new LatestIncidents(maxIncidents);
         var lastSeenByWriter = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
         var writerByCluster = new Dictionary<string, string>(StringComparer.Ordinal);
-        DateTimeOffset? lastSeen = null;
-        foreach (var line in lines.Select(JournalLine.Parse).OfType<JournalLine>())
+        foreach (var (position, line) in lines.Select(JournalLine.Parse).OfType<JournalLine>().Index())
         {
-            lastSeen = line.At;
-            lastSeenByWriter[line.Writer ?? ""] = line.At;
+            // The copy of an incident keeps the time of its original.
+            var writer = line.Writer ?? "";
+            if (line.Incident is null || !lastSeenByWriter.TryGetValue(writer, out var seenAt) || line.At > seenAt)
+            {
+                lastSeenByWriter[writer] = line.At;
+            }
+
             if (line.Event is { } timelineEvent)
             {
-                events.Add(timelineEvent);
-                writerByCluster[timelineEvent.Cluster ?? ""] = line.Writer ?? "";
+                var cluster = timelineEvent.Cluster ?? "";
+                var clusterEvents = events[cluster] = events.GetValueOrDefault(cluster) ?? [];
+                clusterEvents.Enqueue((position, timelineEvent));
+                if (clusterEvents.Count > maxEvents)
+                {
+                    clusterEvents.Dequeue();
+                }
+
+                writerByCluster[cluster] = writer;
             }
 
-            if (line.Incident is not { Faults.Count: > 0 } incident)
+            if (line.Incident is { Faults.Count: > 0 } incident)
             {
-                continue;
+                Add(line, incident);
             }
-
-            // If two exporters write to the same journal, one of them may not have seen the incident end.
-            var known = incidents.GetValueOrDefault(incident.Id)?.Incident;
-            if (known is { Ended: not null } && incident.Ended is null)
-            {
-                continue;
-            }
-
-            incidents[incident.Id] =
-                incident.Timeline.Count > 0 ? line : line with { Incident = incident with { Timeline = known?.Timeline ?? [] } };
         }
 
         var completed =
-            from line in incidents.Values
+            from line in incidents.Lines
             let seenAt = lastSeenByWriter[line.Writer ?? ""]
             orderby line.Incident!.Began
-            select line with { At = seenAt, Incident = CompleteOpenIncident(line.Incident!, line.At, events, seenAt) };
-        return new JournalContent(events, [.. completed], lastSeen)
+            select line with { At = seenAt, Incident = AddTime(AddEvents(line.Incident!), seenAt - line.At) };
+        var allEvents = events.Values.SelectMany(entries => entries).OrderBy(entry => entry.Position).Select(entry => entry.Event);
+        return new JournalContent([.. allEvents], [.. completed], lastSeenByWriter.Values.Max(at => (DateTimeOffset?)at))
         {
             LastSeenByWriter = lastSeenByWriter,
             WriterByCluster = writerByCluster,
         };
+
+        void Add(JournalLine line, Incident incident)
+        {
+            // If two exporters write to the same journal, one of them may not have seen the incident end.
+            var known = incidents.Find(incident)?.Incident;
+            if (known is { Ended: not null } && incident.Ended is null)
+            {
+                return;
+            }
+
+            // The first events of a long incident are added now, because later events displace them.
+            var merged = incident.Timeline.Count > 0 ? incident : incident with { Timeline = known?.Timeline ?? [] };
+            incidents.Add(line with { Incident = merged.Timeline.Count < IncidentFactory.LeadingEvents ? AddEvents(merged) : merged });
+        }
+
+        Incident AddEvents(Incident incident) =>
+            CompleteTimeline(incident, events.GetValueOrDefault(incident.Cluster)?.Select(entry => entry.Event) ?? []);
     }
 
     /// <summary>
@@ -80,27 +107,22 @@ internal sealed record JournalContent(
         return writers.Max(id => LastSeenByWriter.TryGetValue(id, out var at) ? at : (DateTimeOffset?)null);
     }
 
-    /// <summary>
-    /// Brings an open incident up to date with the time that has passed and the events that were written since its last line.
-    /// </summary>
-    private static Incident CompleteOpenIncident(
-        Incident incident, DateTimeOffset writtenAt, List<TimelineEvent> events, DateTimeOffset lastSeen)
+    /// <summary>Adds the time since its last line to an incident with an ongoing fault.</summary>
+    private static Incident AddTime(Incident incident, TimeSpan elapsed) => IncidentHeadline.HasOngoingFault(incident)
+        ? incident with { DurationSeconds = incident.DurationSeconds + Math.Max(0, elapsed.TotalSeconds) }
+        : incident;
+
+    /// <summary>Adds the events of its cluster to an open incident, whose lines omit them.</summary>
+    private static Incident CompleteTimeline(Incident incident, IEnumerable<TimelineEvent> events)
     {
         if (incident.Ended is not null)
         {
             return incident;
         }
 
-        var timeline = incident.Timeline
-            .Concat(events.Where(e => e.Cluster == incident.Cluster && e.At >= incident.Began - EventLeadTime))
-            .Distinct().OrderBy(e => e.At).ToList();
+        var timeline = incident.Timeline.Union(events.Where(e => e.At >= incident.Began - EventLeadTime)).OrderBy(e => e.At).ToList();
         var surplus = Math.Max(0, timeline.Count - IncidentFactory.MaxEvents);
         timeline.RemoveRange(Math.Min(timeline.Count, IncidentFactory.LeadingEvents), surplus);
-        return incident with
-        {
-            DurationSeconds = incident.DurationSeconds + Math.Max(0, (lastSeen - writtenAt).TotalSeconds),
-            Timeline = timeline,
-            EventsLeftOut = Math.Max(incident.EventsLeftOut, surplus),
-        };
+        return incident with { Timeline = timeline, EventsLeftOut = Math.Max(incident.EventsLeftOut, surplus) };
     }
 }

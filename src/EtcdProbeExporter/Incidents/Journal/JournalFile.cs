@@ -14,16 +14,10 @@ internal sealed partial class JournalFile : IAsyncDisposable
 {
     private const int MaxBufferedLines = 10_000;
 
-    /// <summary>The maximum size of a checkpoint. Checkpoints start at most three times this size apart.</summary>
-    private const long MaxCheckpointBytes = 1 << 20;
-
-    /// <summary>The number of bytes read at startup. It is enough to include a full checkpoint, wherever the file was rotated.</summary>
-    private const long StartupReadBytes = 4 * MaxCheckpointBytes;
-
     /// <summary>A line is written at least this often, so that the journal shows how long the exporter ran even after a crash.</summary>
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>Shutdown stops waiting if no line is written within this time, so that a stalled disk cannot block it.</summary>
+    /// <summary>Shutdown stops waiting if no line is read or written within this time, so that a stalled disk cannot block it.</summary>
     private static readonly TimeSpan FlushProgressTimeout = TimeSpan.FromMilliseconds(300);
 
     private readonly Channel<JournalLine> _lines = Channel.CreateBounded<JournalLine>(MaxBufferedLines);
@@ -33,25 +27,31 @@ internal sealed partial class JournalFile : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly Task _writerTask;
     private readonly JournalCheckpointer _checkpointer;
-    private JournalContent? _restored;
+    private readonly string _path;
     private readonly Queue<byte[]> _unwritten = []; // Accessed only by the writer task.
+    private readonly TaskCompletionSource _mayRead = new();
+    private Task<JournalContent>? _restoring;
+    private volatile IReadOnlyCollection<string>? _clusters;
     private volatile int _unwrittenCount; // The length of the queue, for other threads.
     private volatile JournalBacklog? _backlog;
     private long _droppedLines;
+    private long _processedLines; // Read or written.
 
-    private JournalFile(
-        RotatingFile file, JournalCheckpointer checkpointer, InternalErrorReporter errors, TimeProvider time, ILogger logger)
+    private JournalFile(string path, long maxSize, JournalWriter writer, InternalErrorReporter errors, TimeProvider time, ILogger logger)
     {
-        _file = file;
-        _checkpointer = checkpointer;
+        _path = path;
+        _file = new RotatingFile(path, maxSize);
+        _checkpointer = new JournalCheckpointer(_file, writer, Read, isProbed: cluster => _clusters?.Contains(cluster) != false);
         _errors = errors;
         _time = time;
         _logger = logger;
-        _writerTask = WriteAsync();
+        Writer = writer;
+        _restoring = RestoreAsync();
+        _writerTask = WriteAsync(_restoring);
     }
 
     /// <summary>The identity under which this exporter writes.</summary>
-    public required JournalWriter Writer { get; init; }
+    public JournalWriter Writer { get; }
 
     /// <summary>The number of lines not yet written. It can briefly be nonzero in normal operation.</summary>
     public int PendingLines => _unwrittenCount + _lines.Reader.Count;
@@ -70,17 +70,12 @@ internal sealed partial class JournalFile : IAsyncDisposable
 
         try
         {
-            var restored = Read();
-            var checkpointer = new JournalCheckpointer(writer, restored, Read, Math.Min(MaxCheckpointBytes, configuration.MaxSize / 8));
-            var file = new RotatingFile(path, configuration.MaxSize);
-            return (new JournalFile(file, checkpointer, errors, time, logger) { Writer = writer, _restored = restored }, null);
+            return (new JournalFile(path, configuration.MaxSize, writer, errors, time, logger), null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             return (null, FormatError(path, e));
         }
-
-        JournalContent Read() => JournalContent.Parse(RotatingFile.ReadLines(path, StartupReadBytes));
     }
 
     /// <summary>Returns the error that <see cref="Open"/> would report, or null if there is none. Nothing is written.</summary>
@@ -102,7 +97,17 @@ internal sealed partial class JournalFile : IAsyncDisposable
     }
 
     /// <summary>Returns the content written by earlier processes and releases it. Later calls return null.</summary>
-    public JournalContent? TakeRestoredContent() => Interlocked.Exchange(ref _restored, null);
+    public Task<JournalContent>? TakeRestoredContentAsync() => Interlocked.Exchange(ref _restoring, null);
+
+    /// <summary>
+    /// Sets the clusters that this exporter probes. Its incidents of any other cluster no longer outlast rotations. The journal is read
+    /// after the first call, so that its size cannot delay the start of the probes. New lines are buffered until then.
+    /// </summary>
+    public void RetainClusters(IReadOnlyCollection<string> clusters)
+    {
+        _clusters = clusters;
+        _mayRead.TrySetResult();
+    }
 
     public void Add(JournalLine line)
     {
@@ -116,20 +121,47 @@ internal sealed partial class JournalFile : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _lines.Writer.TryComplete();
-        int queued;
+        _mayRead.TrySetResult();
+        long processed;
         do
         {
-            queued = _lines.Reader.Count;
+            processed = Interlocked.Read(ref _processedLines);
             await Task.WhenAny(_writerTask, Task.Delay(FlushProgressTimeout, _time));
         }
-        while (!_writerTask.IsCompleted && _lines.Reader.Count < queued);
+        while (!_writerTask.IsCompleted && Interlocked.Read(ref _processedLines) > processed);
     }
 
     private static string FormatError(string path, Exception e) =>
         $"journal.file {QuotedText.Quote(path)}: cannot write to the file: {RegularFile.DescribeError(e)}";
 
-    private async Task WriteAsync()
+    private JournalContent Read(bool includesRotated) =>
+        JournalContent.ParseRecent(RotatingFile.ReadLines(_path, includesRotated).Select(CountLine));
+
+    private string CountLine(string line)
     {
+        Interlocked.Increment(ref _processedLines);
+        return line;
+    }
+
+    private async Task<JournalContent> RestoreAsync()
+    {
+        await _mayRead.Task;
+        try
+        {
+            var content = await BlockingCall.Start(() => Read(includesRotated: true));
+            _checkpointer.Remember(content);
+            return content;
+        }
+        catch (Exception e)
+        {
+            _errors.Report(ExporterComponent.History, "journal read", e);
+            return JournalContent.Parse([]);
+        }
+    }
+
+    private async Task WriteAsync(Task restoring)
+    {
+        await restoring;
         if (_file.OpenError is { } error)
         {
             OnWriteFailed(error);
@@ -139,14 +171,9 @@ internal sealed partial class JournalFile : IAsyncDisposable
         {
             try
             {
-                _checkpointer.Serialize(line, _unwritten);
+                _unwritten.Enqueue(_checkpointer.Serialize(line));
                 _unwrittenCount = _unwritten.Count;
-                while (_unwritten.TryPeek(out var next))
-                {
-                    _checkpointer.OnAppended(_file.Append(next));
-                    _unwritten.Dequeue();
-                }
-
+                WriteUnwrittenLines();
                 if (_backlog is not null || Interlocked.Read(ref _droppedLines) > 0)
                 {
                     Log.WritesResumed(_logger, Interlocked.Exchange(ref _droppedLines, 0));
@@ -173,6 +200,20 @@ internal sealed partial class JournalFile : IAsyncDisposable
             }
 
             _unwrittenCount = _unwritten.Count;
+        }
+    }
+
+    private void WriteUnwrittenLines()
+    {
+        while (_unwritten.TryPeek(out var next))
+        {
+            _checkpointer.Append(next);
+            _unwritten.Dequeue();
+            do
+            {
+                Interlocked.Increment(ref _processedLines);
+            }
+            while (_checkpointer.AppendCopy());
         }
     }
 

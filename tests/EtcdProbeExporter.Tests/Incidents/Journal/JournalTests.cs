@@ -34,6 +34,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("a98f0ecb", true)]
     [InlineData("028f8d87", true)]
     [InlineData("faecfd2a", true)]
+    [InlineData("19dac75e", false, 6)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded, int events = 5)
     {
         var fixtures = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures");
@@ -43,7 +44,7 @@ public sealed class JournalTests : IDisposable
         await using var journal = Open(JournalPath).Journal!;
 
         lines.Select(line => Encoding.UTF8.GetString(JournalLine.Parse(line)!.ToBytes()).TrimEnd('\n')).Should().Equal(lines);
-        var content = journal.TakeRestoredContent()!;
+        var content = await journal.TakeRestoredContentAsync()!;
         content.Events.Should().HaveCount(events);
         var incident = content.Incidents.Should().ContainSingle().Subject;
         incident.Ended.HasValue.Should().Be(hasEnded);
@@ -68,22 +69,39 @@ public sealed class JournalTests : IDisposable
             .HaveCountGreaterThan(first.LatestIncident.Timeline.Count, "the events from before the restart are kept");
     }
 
+    [Theory]
+    [InlineData(20, false)] // Some faults are detected only after several ticks, so a quick restart keeps the incident open.
+    [InlineData(3600, true)]
+    public void Incident_that_cleared_during_exporter_downtime_ends_when_it_was_last_observed(int restartedAt, bool closesAtOnce)
+    {
+        var first = new TestIncidentRecorder();
+        first.Record(TestClusters.Healthy());
+        first.Record(TestClusters.HungLeader(), 20);
+        var content = ReadContent(first);
+
+        var second = new TestIncidentRecorder(content);
+        second.AdvanceWallClock(TimeSpan.FromSeconds(restartedAt));
+        second.Record(TestClusters.Healthy(), 10);
+        second.LatestIncident.Ended.HasValue.Should().Be(closesAtOnce);
+        second.Record(TestClusters.Healthy());
+
+        var closed = second.History.Incidents.Should().ContainSingle().Subject;
+        (closed.Id, closed.Ended).Should().Be((first.LatestIncident.Id, content.LastSeen));
+        closed.EndedBy.Should().Mention(Phrases.Recovered, "exporter", "down");
+    }
+
     [Fact]
-    public void Incident_that_cleared_during_exporter_downtime_is_closed_with_that_reason()
+    public void Fault_of_another_member_after_a_long_downtime_is_a_new_incident()
     {
         var first = new TestIncidentRecorder();
         first.Record(TestClusters.Healthy());
         first.Record(TestClusters.HungLeader(), 20);
 
         var second = new TestIncidentRecorder(ReadContent(first));
-        second.AdvanceWallClock(TimeSpan.FromSeconds(60));
-        second.Record(TestClusters.Healthy(), 10);
-        second.LatestIncident.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
-        second.Record(TestClusters.Healthy());
+        second.AdvanceWallClock(TimeSpan.FromDays(1));
+        second.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 3);
 
-        var closed = second.History.Incidents.Should().ContainSingle().Subject;
-        closed.Id.Should().Be(first.LatestIncident.Id);
-        closed.EndedBy.Should().Mention(Phrases.Recovered, "exporter", "down");
+        second.History.Incidents.Select(i => (i.Cause.Endpoint, i.Ended is null)).Should().Equal(("m1:2379", false), ("m3:2379", true));
     }
 
     /// <summary>A writer may be killed at any byte of a line.</summary>
@@ -115,8 +133,6 @@ public sealed class JournalTests : IDisposable
         Directory.GetFiles(_directory).Sum(f => new FileInfo(f).Length).Should().BeLessThanOrEqualTo(20_000);
         var kept = JournalContent.Parse(RotatingFile.ReadLines(JournalPath)).Events.Select(e => e.Text).ToList();
         kept.Should().HaveCountGreaterThan(50).And.Equal(Enumerable.Range(1000 - kept.Count, kept.Count).Select(i => $"event {i}"));
-        JournalContent.Parse(RotatingFile.ReadLines(JournalPath, 2000)).Events.Select(e => e.Text).Should()
-            .HaveCountLessThan(20).And.EndWith("event 999");
     }
 
     [Fact]
@@ -224,10 +240,10 @@ public sealed class JournalTests : IDisposable
         }
 
         var (journal, _) = Open(JournalPath, 1 << 20);
-        var restored = journal!.TakeRestoredContent()!;
+        var restored = await journal!.TakeRestoredContentAsync()!;
         await journal.DisposeAsync();
 
-        restored.Events.Should().HaveCountLessThan(9000, "the file was rotated several times");
+        RotatingFile.ReadLines(JournalPath).Should().HaveCountLessThan(9000, "the file was rotated several times");
         restored.Incidents.Should().BeEquivalentTo(recorder.History.Incidents);
 
         async Task WriteAsync(IReadOnlyList<JournalLine> lines)
@@ -367,12 +383,17 @@ public sealed class JournalTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    private static (JournalFile? Journal, string? Error) Open(string file, long size = 64 << 20) => JournalFile.Open(
-        new JournalConfiguration { File = file, MaxSize = size },
-        new JournalWriter(10379, new ShardConfiguration()),
-        new InternalErrorReporter(TimeProvider.System, NullLogger.Instance),
-        TimeProvider.System,
-        NullLogger.Instance);
+    private static (JournalFile? Journal, string? Error) Open(string file, long size = 64 << 20)
+    {
+        var opened = JournalFile.Open(
+            new JournalConfiguration { File = file, MaxSize = size },
+            new JournalWriter(10379, new ShardConfiguration()),
+            new InternalErrorReporter(TimeProvider.System, NullLogger.Instance),
+            TimeProvider.System,
+            NullLogger.Instance);
+        opened.Journal?.RetainClusters(["prod"]);
+        return opened;
+    }
 
     private static JournalContent ReadContent(TestIncidentRecorder recorder) =>
         JournalContent.Parse(recorder.Lines.Select(line => Encoding.UTF8.GetString(line.ToBytes())));

@@ -38,7 +38,7 @@ public sealed class SharedJournalTests : IDisposable
                 .Select(line => Encoding.UTF8.GetString((JournalLine.Parse(line)! with { Writer = null }).ToBytes()).TrimEnd()));
         }
 
-        await using (var second = Start(isSharded ? OwnerOfB : new(10380, new()), "b"))
+        await using (var second = await StartAsync(isSharded ? OwnerOfB : new(10380, new()), "b"))
         {
             await second.FlushAsync();
         }
@@ -51,7 +51,7 @@ public sealed class SharedJournalTests : IDisposable
     {
         await RunHungClusterAsync(new JournalWriter(10379, new()));
 
-        await using (var resharded = Start(OwnerOfB, "b"))
+        await using (var resharded = await StartAsync(OwnerOfB, "b"))
         {
             await resharded.FlushAsync();
         }
@@ -65,11 +65,11 @@ public sealed class SharedJournalTests : IDisposable
         await RunHungClusterAsync(OwnerOfA);
         var (stoppedAt, duration) = (_time.GetUtcNow(), ReadIncidents().Single().DurationSeconds);
         _time.Advance(TimeSpan.FromHours(1));
-        await using var other = Start(OwnerOfB, "b");
+        await using var other = await StartAsync(OwnerOfB, "b");
         await other.FlushAsync();
         ReadIncidents().Single().DurationSeconds.Should().Be(duration);
 
-        await using var restarted = Start(OwnerOfA, "a");
+        await using var restarted = await StartAsync(OwnerOfA, "a");
         Record(restarted, TestClusters.HungLeader(), 1);
 
         restarted.History.GetEvents("a").Should().ContainSingle(e => e.NothingKnownSince == stoppedAt);
@@ -78,10 +78,10 @@ public sealed class SharedJournalTests : IDisposable
     [Fact]
     public async Task Rotation_by_another_exporter_keeps_the_latest_state_of_an_incident()
     {
-        await using var first = Start(OwnerOfA, "a");
+        await using var first = await StartAsync(OwnerOfA, "a");
         Record(first, TestClusters.HungLeader(), 5);
         await first.FlushAsync();
-        await using var second = Start(OwnerOfB, "b");
+        await using var second = await StartAsync(OwnerOfB, "b");
         await second.FlushAsync();
         Record(first, TestClusters.Healthy(), 15);
         await first.FlushAsync();
@@ -100,8 +100,8 @@ public sealed class SharedJournalTests : IDisposable
     [Fact]
     public async Task Each_exporter_repeats_its_incidents_after_the_file_is_deleted()
     {
-        await using var first = Start(OwnerOfA, "a");
-        await using var second = Start(OwnerOfB, "b");
+        await using var first = await StartAsync(OwnerOfA, "a");
+        await using var second = await StartAsync(OwnerOfB, "b");
         Record(first, TestClusters.HungLeader(), 5);
         await Task.WhenAll(first.FlushAsync(), second.FlushAsync());
 
@@ -118,14 +118,14 @@ public sealed class SharedJournalTests : IDisposable
     [Fact]
     public async Task Incident_from_before_a_port_change_is_repeated_after_the_file_is_deleted()
     {
-        await using (var before = Start(new JournalWriter(10379, new()), "a"))
+        await using (var before = await StartAsync(new JournalWriter(10379, new()), "a"))
         {
             Record(before, TestClusters.HungLeader(), 5);
             Record(before, TestClusters.Healthy(), 15);
             await before.FlushAsync();
         }
 
-        await using var after = Start(new JournalWriter(10380, new()), "a");
+        await using var after = await StartAsync(new JournalWriter(10380, new()), "a");
         await after.FlushAsync();
 
         File.Delete(JournalPath);
@@ -141,13 +141,13 @@ public sealed class SharedJournalTests : IDisposable
 
     private async Task RunHungClusterAsync(JournalWriter writer)
     {
-        await using var exporter = Start(writer, "a");
+        await using var exporter = await StartAsync(writer, "a");
         Record(exporter, TestClusters.HungLeader(), 5);
         exporter.History.Stop();
         await exporter.FlushAsync();
     }
 
-    private Exporter Start(JournalWriter writer, string cluster)
+    private async Task<Exporter> StartAsync(JournalWriter writer, string cluster)
     {
         var configuration = new JournalConfiguration { File = JournalPath, MaxSize = 200_000 };
         var errors = TestDependencies.CreateErrorReporter();
@@ -156,6 +156,7 @@ public sealed class SharedJournalTests : IDisposable
         history.AddEvent(EventKind.Exporter, "the exporter started");
         var clusterHistory = history.StartCluster(TestIncidentRecorder.Configuration with { Name = cluster });
         history.RetainClusters([cluster]);
+        await history.Restoring;
         return new Exporter(journal, history, clusterHistory, JournalPath);
     }
 
