@@ -784,7 +784,7 @@ groups:
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdDatabaseFragmented',subject=%q}[2m])" $labels.etcd_cluster (or
         $labels.etcd_member $labels.etcd_endpoint) | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster |
         query) }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy.
-        Defragmentation blocks its requests.{{ end }}
+        Defragmentation blocks its requests, and needs free disk space for the size in use.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-

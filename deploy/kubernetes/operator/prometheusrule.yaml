@@ -988,8 +988,9 @@ spec:
           last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdAlarmNoSpace'}[2m])" $labels.etcd_cluster | query) (printf "topk(1,
           etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database
           by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with
-          kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled
-          within hours, or fills again after the repair, slow or stop the writer.{{ end }}
+          kubectl if an API server owns it), or raise the quota, as the runbook describes. Defragment only with free disk space for the size
+          in use. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the
+          writer.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -2968,7 +2969,7 @@ spec:
           last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdDatabaseFragmented',subject=%q}[2m])" $labels.etcd_cluster (or
           $labels.etcd_member $labels.etcd_endpoint) | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster |
           query) }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy.
-          Defragmentation blocks its requests.{{ end }}
+          Defragmentation blocks its requests, and needs free disk space for the size in use.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-

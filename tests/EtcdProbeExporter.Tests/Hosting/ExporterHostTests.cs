@@ -123,6 +123,30 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
         IsDiscovered(await ScrapeUntilAsync(scrape => !ProbesLeases(scrape)), _peer).Should().Be(!moves);
     }
 
+    [Fact]
+    public async Task Wrong_address_that_is_undone_before_it_takes_effect_does_not_lose_the_cluster()
+    {
+        await using var wrong = await FakeEtcdMember.StartAsync(3);
+        using var gate = new ManualResetEventSlim();
+        wrong.StatusGate = gate;
+        var seed = await FakeEtcdMember.StartAsync(4);
+        await using (seed)
+        {
+            seed.MemberList = _peer.MemberList = [seed, _peer];
+            Configure(seed, lease: true);
+            Start(TextWriter.Null);
+            await ScrapeUntilAsync(scrape => IsDiscovered(scrape, _peer));
+        }
+
+        Configure(wrong, lease: true, timeoutSeconds: 5);
+        await ReloadAsync();
+        Configure(seed, lease: false);
+        await ReloadAsync();
+        gate.Set();
+
+        IsDiscovered(await ScrapeUntilAsync(scrape => !ProbesLeases(scrape)), _peer).Should().BeTrue();
+    }
+
     /// <summary>Of three shards, shard 0 owns the name "b", shard 2 owns "a", and shard 1 owns neither.</summary>
     [Fact]
     public async Task Shard_without_clusters_is_ready_and_names_the_owner_of_a_cluster()
