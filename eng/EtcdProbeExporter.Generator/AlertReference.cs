@@ -14,9 +14,9 @@ internal static class AlertReference
             # Alert reference
 
             This page lists every alert and rule setting. Override a setting with `etcd-probe-exporter rules --set KEY=VALUE` or in the
-            `--values` file. See [alerting.md](alerting.md) for an overview and an example.
+            `--values` file, or [for one cluster](alerting.md#adapting-the-rules) in its `rules.values` file.
 
-            The status page and `check` take their thresholds from `--rules.profile` and `--rules.values`. A finding has the default
+            The status page and `check` take their thresholds from `rules.profile` and `rules.values`. A finding has the default
             severity of its alert. Purely informational findings have severity `info`.
 
             Some alerts have several rules, such as a critical rule (`page`) and a warning rule (`ticket`), or one based on probes and one
@@ -69,6 +69,32 @@ internal static class AlertReference
             text.Append($"| `{name}` | {string.Join(", ", values.Select(value => $"`{value}`"))} |\n");
         }
 
+        var exporterAlerts = AlertCatalog.All.Where(alert => !alert.IsAboutCluster).Select(alert => alert.Name).Distinct();
+        text.Append(
+            $"""
+
+            ## Values for each cluster
+
+            `rules --config.file` takes each cluster's settings from the first of these that states them:
+
+            1. The cluster's `rules.values` file.
+            2. Its `probe.election_timeout`, unless the profile assumes a longer one.
+            3. Its `rules.profile`, which replaces `--profile`.
+            4. `--set`, `--values` and `--profile`, in that order.
+
+            These alerts are about the exporter, and have no cluster: {string.Join(", ", exporterAlerts)}.
+            Their own settings cannot differ by cluster. Neither can `scrape_interval`, the selectors, `cluster_labels` and `object_labels`.
+
+            Those alerts, clusters that the file does not name, and targets without `etcd_cluster` get the values on which all clusters agree.
+            For the other settings, they get the flags' values or the defaults, which the command lists in a warning.
+
+            A rule that differs is repeated in its group. On Mimir, raise `ruler_max_rules_per_rule_group` to fit the largest group.
+            `prometheusrule.yaml` grows too, so apply it with `kubectl apply --server-side`.
+
+            One Prometheus can also load several rule sets, whose `probe_selector` and `etcd_selector` match different targets. Cluster names
+            must be unique across them. `probe_selector` cannot match `etcd_cluster`, which the exporter's own series lack.
+
+            """);
         return text.ToString();
     }
 

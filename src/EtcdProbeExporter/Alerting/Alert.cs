@@ -33,6 +33,9 @@ internal sealed class Alert : Rule
     /// <summary>The annotations with the exporter's diagnosis, by name. An alert that is not about a cluster has none.</summary>
     public required IReadOnlyList<(string Name, RuleText Text)> DiagnosisAnnotations { get; init; }
 
+    /// <summary>Whether the alert has the <c>etcd_cluster</c> label. The other alerts are about the exporter.</summary>
+    public bool IsAboutCluster => DiagnosisAnnotations.Count > 0;
+
     /// <summary>Whether the description contains the alert's default first step, which then applies to every cause.</summary>
     public required bool DescribesDefaultStep { get; init; }
 

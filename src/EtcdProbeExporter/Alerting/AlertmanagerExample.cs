@@ -7,22 +7,29 @@ namespace EtcdProbeExporter.Alerting;
 internal static partial class AlertmanagerExample
 {
     /// <summary>
-    /// Applies the configured severities and cluster labels. Custom labels are added to every matcher list, so that the routes and
-    /// inhibition rules do not affect alerts from other sources.
+    /// Applies the configured severities and cluster labels. The custom labels that all alerts share are added to every matcher
+    /// list, so that the routes and inhibition rules do not affect alerts from other sources.
     /// </summary>
     public static string Rewrite(string config, RuleValues values)
     {
-        var withSeverities = SeverityRegex().Replace(config, severity => values.GetText("severity." + severity.Value));
+        var withSeverities = SeverityRegex().Replace(config, match => FormatSeverityMatcher(match.Groups[1].Value, values));
         var withClusterLabels = LabelListRegex().Replace(
             withSeverities, list => $"[{values.FormatLabels(list.Groups[1].Value, clusterLabelsName: "etcd_cluster")}]");
-        var customMatchers = string.Concat(values.Labels.Select(FormatMatcher));
+        var sharedLabels = values.Labels.Where(label => values.All.All(variant => variant.Labels.Contains(label)));
+        var customMatchers = string.Concat(sharedLabels.Select(FormatMatcher));
         return withClusterLabels.Replace("matchers: [", "matchers: [" + customMatchers, StringComparison.Ordinal);
+    }
+
+    private static string FormatSeverityMatcher(string severity, RuleValues values)
+    {
+        var words = values.All.Select(variant => variant.GetText($"severity.{severity}")).Distinct().ToList();
+        return words is [var word] ? $"severity = {word}" : $"severity =~ \"{string.Join('|', words)}\"";
     }
 
     private static string FormatMatcher((string Name, string Value) label) =>
         $"'{label.Name} = {QuotedText.Quote(label.Value).Replace("'", "''", StringComparison.Ordinal)}', ";
 
-    [GeneratedRegex(@"(?<=\bseverity = )(critical|warning|info)\b")]
+    [GeneratedRegex(@"\bseverity = (critical|warning|info)\b")]
     private static partial Regex SeverityRegex();
 
     [GeneratedRegex(@"(?<=\b(?:group_by|equal): )\[([^\]]*)\]")]

@@ -39,7 +39,8 @@ internal static partial class RuleGenerator
         spec:
           groups:
 
-        """ + GenerateGroups(values).TrimEnd('\n').Replace("\n", "\n  ", StringComparison.Ordinal).Insert(0, "  ") + "\n";
+        """ + string.Concat(AlertCatalog.Files.Select(file => FormatGroups(file.Groups, values)))
+            .TrimEnd('\n').Replace("\n", "\n  ", StringComparison.Ordinal).Insert(0, "  ") + "\n";
 
     private static IEnumerable<RuleGroup> AllGroups => AlertCatalog.Files.SelectMany(file => file.Groups);
 
@@ -53,8 +54,8 @@ internal static partial class RuleGenerator
             select $"#   {line.Group,-25} {line.Alerts}\n";
         return $"#\n# These critical alerts page, by group. Warnings open a ticket.\n{string.Concat(lines)}";
 
-        bool Pages(Alert alert) => bool.Parse(values.GetText(alert.EnabledSetting))
-            && values.GetText(alert.SeveritySetting).Equals(Severity.Critical.Label(), StringComparison.OrdinalIgnoreCase);
+        bool Pages(Alert alert) => values.All.Any(variant => IsEnabled(alert, variant)
+            && variant.GetText(alert.SeveritySetting).Equals(Severity.Critical.Label(), StringComparison.OrdinalIgnoreCase));
     }
 
     private static string FormatObjectLabels(RuleValues values) => string.Concat(
@@ -62,24 +63,64 @@ internal static partial class RuleGenerator
             .Select(label => $", {label.Replace("=", ": ", StringComparison.Ordinal)}"));
 
     // The YAML is written directly, because an emitter would not keep the comments and the line breaks that make the files readable.
-    private static string FormatGroups(IEnumerable<RuleGroup> groups, RuleValues values) =>
-        string.Concat(groups.Select(group => FormatGroup(group, values)));
-
-    private static string FormatGroup(RuleGroup group, RuleValues values)
+    private static string FormatGroups(IEnumerable<RuleGroup> groups, RuleValues values)
     {
-        var rules = group.Rules.Select(rule => rule switch
+        var text = new StringBuilder();
+        var counts = new Dictionary<string, int>();
+        foreach (var group in groups)
         {
-            Alert alert => bool.Parse(values.GetText(alert.EnabledSetting)) ? FormatAlert(alert, values) : "",
-            _ => FormatRecord(rule, values),
-        });
-        return $"{group.Comment}- name: {group.Name}\n  rules:\n" + string.Concat(rules);
+            text.Append($"{group.Comment}- name: {group.Name}\n  rules:\n");
+            foreach (var rule in group.Rules)
+            {
+                AppendVariants(text, rule, values, counts);
+            }
+        }
+
+        return text.ToString();
     }
 
-    private static string FormatRecord(Rule rule, RuleValues values) => FormatHead("record", rule, values, forDuration: "0s")
-        + (rule.Labels.Count == 0 ? "" : "    labels:\n")
-        + FormatLabels(rule);
+    /// <summary>
+    /// Appends each enabled variant of a rule. promtool's linter rejects rules of one file that have the same name and labels, even if they
+    /// match different series (checkDuplicates in cmd/promtool/main.go). A label without a value distinguishes them, and changes no result.
+    /// </summary>
+    /// <param name="counts">How many rules with each name and set of labels the file has so far.</param>
+    private static void AppendVariants(StringBuilder text, Rule rule, RuleValues values, Dictionary<string, int> counts)
+    {
+        var variants = RuleVariants.Split(rule, values, variant => FormatRule(rule, variant, FormatLabels(rule, variant)));
+        foreach (var (index, variant) in variants.Where(variant => IsEnabled(rule, variant)).Index())
+        {
+            var labels = FormatLabels(rule, variant);
+            var identity = $"{rule.Name}\n{labels}";
+            var count = counts.GetValueOrDefault(identity) + 1;
+            counts[identity] = count;
+            var marker = count == 1 ? "" : $"      etcd_rule_{count}: \"\" # For promtool's linter. Prometheus drops an empty label.\n";
+            var comment = index == 0 ? rule.Comment.Replace("\n", "\n  ", StringComparison.Ordinal) : "";
+            text.Append($"  {comment}{FormatRule(rule, variant, labels + marker)}");
+        }
+    }
 
-    private static string FormatLabels(Rule rule) => string.Concat(rule.Labels.Select(label => FormatLabel(label.Key, label.Value)));
+    private static bool IsEnabled(Rule rule, RuleValues values) =>
+        rule is not Alert alert || bool.Parse(values.GetText(alert.EnabledSetting));
+
+    private static string FormatRule(Rule rule, RuleValues values, string labels) => rule switch
+    {
+        _ when !IsEnabled(rule, values) => "",
+        Alert alert => FormatAlert(alert, values, labels),
+        _ => FormatHead("record", rule, values, forDuration: "0s") + (labels.Length == 0 ? "" : $"    labels:\n{labels}"),
+    };
+
+    private static string FormatLabels(Rule rule, RuleValues values)
+    {
+        var constantLabels = string.Concat(rule.Labels.Select(label => FormatLabel(label.Key, label.Value)));
+        if (rule is not Alert alert)
+        {
+            return constantLabels;
+        }
+
+        var severity = values.GetText($"severity.{values.GetText(alert.SeveritySetting).ToLowerInvariant()}");
+        var customLabels = values.Labels.Select(label => $"      {label.Name}: {QuotedText.QuoteIfNeeded(label.Value)}\n");
+        return $"      severity: {severity}\n{constantLabels}{string.Concat(customLabels)}";
+    }
 
     private static string FormatLabel(string name, string value) =>
         value.Length > TextWidth ? $"      {name}: {Fold(value)}" : $"      {name}: {value}\n";
@@ -87,15 +128,13 @@ internal static partial class RuleGenerator
     private static string FormatHead(string type, Rule rule, RuleValues values, string forDuration)
     {
         var expression = Render(rule.Expression, values, forDuration).Replace("\n", "\n" + ExpressionIndent, StringComparison.Ordinal);
-        var comment = rule.Comment.Replace("\n", "\n  ", StringComparison.Ordinal);
-        return $"  {comment}- {type}: {rule.Name}\n    expr: |-\n{ExpressionIndent}{expression}\n";
+        return $"- {type}: {rule.Name}\n    expr: |-\n{ExpressionIndent}{expression}\n";
     }
 
-    private static string FormatAlert(Alert alert, RuleValues values)
+    private static string FormatAlert(Alert alert, RuleValues values, string labels)
     {
         var forDuration = values.GetForDuration(alert);
         var keepFiringFor = values.GetKeepFiringFor(alert);
-        var severity = values.GetText($"severity.{values.GetText(alert.SeveritySetting).ToLowerInvariant()}");
         var runbookUrl = values.GetText("runbook_url") is { Length: > 0 } url
             ? url.Replace("{name}", alert.Name, StringComparison.Ordinal) + "\n"
             : Format(alert.DefaultRunbookUrl);
@@ -107,10 +146,7 @@ internal static partial class RuleGenerator
         return new StringBuilder(FormatHead("alert", alert, values, forDuration))
             .Append(forLine)
             .Append(keepFiringForLine)
-            .Append("    labels:\n")
-            .Append($"      severity: {severity}\n")
-            .Append(FormatLabels(alert))
-            .AppendJoin("", values.Labels.Select(label => $"      {label.Name}: {QuotedText.QuoteIfNeeded(label.Value)}\n"))
+            .Append($"    labels:\n{labels}")
             .Append("    annotations:\n")
             .Append($"      summary: {alert.Summary}\n")
             .Append($"      description: {Format(alert.Description)}")
@@ -131,15 +167,15 @@ internal static partial class RuleGenerator
         RuleTextPartKind.ForInWords => RuleValues.FormatForDescription(forDuration),
         RuleTextPartKind.BucketBound => FindBucketBound(part.Argument.Split(','), values),
         RuleTextPartKind.Labels => values.FormatLabels(part.Argument, RuleValues.ClusterLabelsKey),
-        RuleTextPartKind.Selector => FormatMatchers("{", values.GetText(part.Argument), "}"),
-        RuleTextPartKind.LeadingMatchers => FormatMatchers("", values.GetText(part.Argument), ","),
+        RuleTextPartKind.Selector => FormatMatchers("{", values.GetMatchers(part.Argument), "}"),
+        RuleTextPartKind.LeadingMatchers => FormatMatchers("", values.GetMatchers(part.Argument), ","),
         RuleTextPartKind.ClusterMatchers => string.Join(',', values.ClusterLabels.Select(label => $"{label}=%q")),
         RuleTextPartKind.ClusterValues => string.Join(' ', values.ClusterLabels.Select(label => $"$labels.{label}")),
         _ => throw new UnreachableException($"{part.Kind} is not a placeholder"),
     });
 
     private static string FormatMatchers(string before, string matchers, string after) =>
-        matchers.Trim().TrimEnd(',') is { Length: > 0 } trimmed ? before + trimmed + after : "";
+        matchers.Length > 0 ? before + matchers + after : "";
 
     private static string FindBucketBound(string[] arguments, RuleValues values)
     {

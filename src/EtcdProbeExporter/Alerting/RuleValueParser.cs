@@ -57,6 +57,10 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
         return name == "etcd_cluster" || ReservedLabels.Contains(name) ? $"{name} is reserved by the rules" : null;
     }
 
+    /// <summary>Returns the label names in a valid list of matchers.</summary>
+    public static IEnumerable<string> GetMatchedLabels(string matchers) =>
+        MatchersRegex().Match(matchers).Groups["label"].Captures.Select(label => label.Value);
+
     private static string? ValidateClusterLabels(string text)
     {
         if (!LabelNamesRegex().IsMatch(text))
@@ -125,7 +129,7 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
     private static string? ValidateUrl(string text) =>
         UrlRegex().IsMatch(text) ? null : "expected an http:// or https:// URL without spaces or quotes";
 
-    [GeneratedRegex("""^(?:\s*[a-zA-Z_]\w*\s*(?:=~|!~|!=|=)\s*"(?:[^"\\\n]|\\.)*"\s*(?:,(?=.)|$))*$""")]
+    [GeneratedRegex("""^(?:\s*(?<label>[a-zA-Z_]\w*)\s*(?:=~|!~|!=|=)\s*"(?:[^"\\\n]|\\.)*"\s*(?:,(?=.)|$))*$""")]
     private static partial Regex MatchersRegex();
 
     [GeneratedRegex(@"^[a-zA-Z_]\w*(?:,\s*[a-zA-Z_]\w*)*$")]

@@ -6,12 +6,19 @@ namespace EtcdProbeExporter.Alerting;
 /// <summary>
 /// The effective values of the rule settings for one deployment: the user's overrides by key, and otherwise the defaults.
 /// </summary>
-internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
+internal sealed record RuleValues(IReadOnlyDictionary<string, string> Overrides)
 {
     /// <summary>The prefix of the keys that define custom labels.</summary>
     public const string LabelPrefix = "labels.";
 
+    /// <summary>The placeholder key that represents any custom label in the list of settings.</summary>
+    public const string CustomLabelKey = LabelPrefix + "NAME";
+
     public const string ClusterLabelsKey = "cluster_labels";
+
+    public const string ProbeSelectorKey = "probe_selector";
+
+    public const string EtcdSelectorKey = "etcd_selector";
 
     /// <summary>The default values, which the rules in the repository use.</summary>
     public static RuleValues Default { get; } = new(new Dictionary<string, string>());
@@ -21,16 +28,28 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
     /// <summary>The keys of the overrides that are presets, such as those of a profile, and that the user has not set.</summary>
     public IReadOnlyList<string> PresetKeys { get; init; } = [];
 
-    public bool HasOverrides => overrides.Count > 0;
+    /// <summary>The name of the profile that the presets come from, or null if none was named.</summary>
+    public string? Profile { get; init; }
+
+    /// <summary>The final numeric value of every setting, or null if the values follow from the overrides.</summary>
+    public IReadOnlyDictionary<string, double>? ResolvedNumbers { get; init; }
+
+    /// <summary>The clusters of the configuration file, which have their own values. See <see cref="FleetValues"/>.</summary>
+    public IReadOnlyList<ClusterValues> Clusters { get; init; } = [];
+
+    /// <summary>These values, followed by those of the <see cref="Clusters"/>.</summary>
+    public IEnumerable<RuleValues> All => Clusters.Select(cluster => cluster.Values).Prepend(this);
+
+    public bool HasOverrides => All.Any(values => values.Overrides.Count > 0);
 
     /// <summary>Returns the unparsed override or default.</summary>
-    public string GetText(RuleSetting setting) => overrides.GetValueOrDefault(setting.Key, setting.Default);
+    public string GetText(RuleSetting setting) => Overrides.GetValueOrDefault(setting.Key, setting.Default);
 
     public string GetText(string key) => GetText(RuleSettings.Get(key));
 
     /// <summary>The custom labels to add to every alert.</summary>
     public IEnumerable<(string Name, string Value)> Labels =>
-        from pair in overrides
+        from pair in Overrides
         where pair.Key.StartsWith(LabelPrefix, StringComparison.Ordinal) && pair.Value.Length > 0
         select (pair.Key[LabelPrefix.Length..], pair.Value);
 
@@ -40,6 +59,11 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
     /// <summary>Returns the numeric value. Durations are in seconds, and percentages are ratios from 0 to 1.</summary>
     public double GetNumber(RuleSetting setting)
     {
+        if (ResolvedNumbers is not null)
+        {
+            return ResolvedNumbers[setting.Key];
+        }
+
         var number = setting.Parser.Parse(GetText(setting)).Number;
         if (setting.TwiceKey is { } otherKey && !IsSetByUser(setting.Key))
         {
@@ -47,10 +71,25 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
             return IsSetByUser(otherKey) ? twice : Math.Min(twice, number);
         }
 
-        return setting.ScalesWithKey is { } factorKey && !overrides.ContainsKey(setting.Key) ? number * GetNumber(factorKey) : number;
+        return setting.ScalesWithKey is { } factorKey && !Overrides.ContainsKey(setting.Key) ? number * GetNumber(factorKey) : number;
     }
 
     public double GetNumber(string key) => GetNumber(RuleSettings.Get(key));
+
+    public bool IsSetByUser(string key) => Overrides.ContainsKey(key) && !PresetKeys.Contains(key);
+
+    /// <summary>Returns the matchers of a selector setting, without a trailing comma.</summary>
+    public string GetMatchers(string key) => GetText(key).Trim().TrimEnd(',');
+
+    /// <summary>Returns these values with a further matcher in both selectors.</summary>
+    public RuleValues WithMatcher(string matcher) => this with
+    {
+        Overrides = new Dictionary<string, string>(Overrides)
+        {
+            [ProbeSelectorKey] = $"{GetMatchers(ProbeSelectorKey)},{matcher}".TrimStart(','),
+            [EtcdSelectorKey] = $"{GetMatchers(EtcdSelectorKey)},{matcher}".TrimStart(','),
+        },
+    };
 
     /// <summary>Returns the numeric value of each alert's thresholds, by key.</summary>
     public Dictionary<string, double> GetThresholds() =>
@@ -123,8 +162,6 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
     };
 
     private TimeSpan ScrapeInterval => TimeSpan.FromSeconds(GetNumber("scrape_interval"));
-
-    private bool IsSetByUser(string key) => overrides.ContainsKey(key) && !PresetKeys.Contains(key);
 
     private static TimeSpan ParseDuration(string duration) =>
         PrometheusDuration.Parse(duration) is (var span, null) ? span : throw new FormatException($"invalid duration: {duration}");

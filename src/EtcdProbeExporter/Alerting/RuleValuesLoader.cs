@@ -13,9 +13,6 @@ internal static class RuleValuesLoader
 
     private const string ElectionTimeoutKey = "election_timeout";
 
-    /// <summary>The placeholder key that represents any custom label in the list of settings.</summary>
-    private const string CustomLabelKey = RuleValues.LabelPrefix + "NAME";
-
     /// <summary>The presets for <c>--profile</c>. Each entry uses the syntax of <c>--set</c>.</summary>
     public static IReadOnlyDictionary<string, string[]> Profiles { get; } = new Dictionary<string, string[]>
     {
@@ -42,9 +39,10 @@ internal static class RuleValuesLoader
     /// <param name="file">The name and contents of the --values file, or null if there is none.</param>
     /// <param name="errors">Receives any errors. The result is not valid if an error is added.</param>
     /// <param name="electionTimeout">The default of election_timeout, unless the profile assumes a longer one.</param>
+    /// <param name="inherited">The values that apply wherever the other arguments state none.</param>
     public static RuleValues Load(
         IReadOnlyList<string> sets, string? profile, (string Name, string Text)? file, ConfigurationErrors errors,
-        TimeSpan? electionTimeout = null)
+        TimeSpan? electionTimeout = null, RuleValues? inherited = null)
     {
         List<(string Key, RawSetting Value)> entries =
             [.. file is var (name, text) ? ParseFile(text, name, errors) : [], .. ParseSetFlags(sets, errors)];
@@ -55,7 +53,18 @@ internal static class RuleValuesLoader
             errors.Add(profileName, ValidateProfile(profileName.Text));
         }
 
-        var accepted = ParseSetFlags(Profiles.GetValueOrDefault(profileName?.Text ?? "", []), errors).ToDictionary();
+        var effectiveProfile = profileName?.Text ?? inherited?.Profile;
+        var accepted = ParseSetFlags(Profiles.GetValueOrDefault(effectiveProfile ?? "", []), errors).ToDictionary();
+        if (inherited is not null)
+        {
+            IEnumerable<(string Key, RawSetting Value)> inheritedEntries = inherited.Overrides
+                .Where(pair => inherited.IsSetByUser(pair.Key) && !IsStated(pair.Key))
+                .Select(pair => (pair.Key, new RawSetting(pair.Value, new SettingOrigin(pair.Key))));
+
+            // Sorting gives clusters with the same labels the same rule. The sort is stable, so the last value of a key still wins.
+            entries = [.. inheritedEntries.Concat(entries).OrderBy(entry => entry.Key, StringComparer.Ordinal)];
+        }
+
         var assumedTimeout = PrometheusDuration.Parse(accepted.GetValueOrDefault(ElectionTimeoutKey)?.Text ?? "0s").Value;
         if (electionTimeout is { } timeout && timeout > assumedTimeout)
         {
@@ -72,6 +81,7 @@ internal static class RuleValuesLoader
 
         var ruleValues = new RuleValues(accepted.ToDictionary(raw => raw.Key, raw => raw.Value.Text))
         {
+            Profile = effectiveProfile,
             PresetKeys = [.. accepted.Keys.Except(entries.Select(entry => entry.Key))],
         };
         foreach (var setting in RuleSettings.All.Where(setting => setting.LessThanKey is not null))
@@ -86,13 +96,16 @@ internal static class RuleValuesLoader
         }
 
         return ruleValues;
+
+        bool IsStated(string key) =>
+            (profileName is not null && accepted.ContainsKey(key)) || (electionTimeout is not null && key == ElectionTimeoutKey);
     }
 
     /// <summary>Returns whether the key is known and its value is valid. If not, an error is recorded.</summary>
     private static bool ValidateEntry(string key, RawSetting value, ConfigurationErrors errors)
     {
         var isLabel = key.StartsWith(RuleValues.LabelPrefix, StringComparison.Ordinal);
-        var settingKey = isLabel ? CustomLabelKey : key;
+        var settingKey = isLabel ? RuleValues.CustomLabelKey : key;
         if (AlertCatalog.Settings.FirstOrDefault(known => known.Key == settingKey) is not { } setting)
         {
             errors.Add(value.Origin, $"unknown key; {GetKeyHint(key)}");

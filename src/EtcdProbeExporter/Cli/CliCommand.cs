@@ -24,6 +24,9 @@ internal abstract class CliCommand(string name, params Setting[] flags)
     /// <summary>Whether the subcommand accepts a positional argument, such as a directory or a name.</summary>
     public virtual bool HasPositionalArgument => false;
 
+    /// <inheritdoc cref="Configuration.ConfigurationLoader.SelectsCluster"/>
+    public virtual bool SelectsCluster => false;
+
     /// <summary>The help page: the usage text, the subcommand's own flags, and the flags of the settings that it uses.</summary>
     public virtual string Help =>
         Usage + HelpText.FormatTopic(new HelpTopic("Flags:", [.. flags.Except(SettingCatalog.All)])) + HelpText.FormatTopics(UsesSetting);

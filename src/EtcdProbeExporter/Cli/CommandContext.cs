@@ -17,8 +17,11 @@ internal sealed record CommandContext(ParsedCommandLine Arguments, CliEnvironmen
     /// <summary>The values of the configuration settings on the command line, keyed by flag.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Flags { get; init; } = Arguments.Flags;
 
-    public ConfigurationLoader Loader =>
-        new(Flags, Environment.GetVariable, Environment.ReadFile) { VariableNames = Environment.VariableNames };
+    public ConfigurationLoader Loader => new(Flags, Environment.GetVariable, Environment.ReadFile)
+    {
+        VariableNames = Environment.VariableNames,
+        SelectsCluster = Arguments.Subcommand.SelectsCluster,
+    };
 
     public SettingFileReader Files => new(Environment.ReadFile, Errors);
 

@@ -1,5 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Cli;
@@ -41,26 +43,36 @@ internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile,
         existing minimal.yml or alertmanager.yml differs, it is first saved as
         NAME.N.bak. All other files are overwritten.
 
+        With --config.file, each cluster gets the rules.profile, rules.values and
+        probe.election_timeout that the file states for it. Those take precedence over
+        the flags. No certificate, password or environment variable is read.
+
         Exit codes: 0 success, 2 invalid usage or the files could not be written.
 
         """;
 
     public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => Task.FromResult(Run(context));
 
-    private static int Run(CommandContext context)
+    protected override bool UsesSetting(Setting setting) => setting == ConfigurationFile.Location;
+
+    private int Run(CommandContext context)
     {
-        var values = context.GetRawValue(Values);
-        var directory = context.GetRawValue(Output);
-        var ruleValues = RuleValuesLoader.Load(
-            [.. context.Arguments.GetValues(Set).Select(FlagValueCleaner.Clean)],
-            context.ReadFlag(Profile),
-            context.Files.Read(values) is { } text ? (values.Text, text) : null,
-            context.Errors);
+        RejectUnusedFlags(context);
+        var ruleValues = LoadValues(context);
+        if (ruleValues.All.Any(SelectsProbesByCluster))
+        {
+            context.Errors.Add(new SettingOrigin(RuleValues.ProbeSelectorKey),
+                "cannot match etcd_cluster, because the alerts about the exporter use series without that label; "
+                    + "to give a cluster its own values, set rules.values for it in the file, and use --config.file");
+        }
+
         if (context.Errors.HasErrors)
         {
             return context.ReportErrors();
         }
 
+        context.Warn(context.Errors.Warnings);
+        var directory = context.GetRawValue(Output);
         if (directory.IsEmptyFlag)
         {
             return context.WriteResult("groups:\n" + RuleGenerator.GenerateGroups(ruleValues));
@@ -78,6 +90,45 @@ internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile,
         var minimalNote = ruleValues.HasOverrides ? MinimalRulesNote : "";
         return context.WriteResult($"wrote {files.Count} files to {directory.Text}\n{minimalNote}{FormatUrlHint(ruleValues)}");
     }
+
+    /// <summary>The parser accepts the exporter's flags after every subcommand.</summary>
+    private void RejectUnusedFlags(CommandContext context)
+    {
+        var given = SettingCatalog.All.Where(setting => setting.Flag is { } flag && context.Flags.ContainsKey(flag));
+        foreach (var setting in given.Where(setting => !UsesSetting(setting)))
+        {
+            context.Errors.Add(new SettingOrigin(setting.Flag!), $"does not apply to the rules subcommand{GetFlagHint(setting)}");
+        }
+    }
+
+    private static string GetFlagHint(Setting setting) => setting switch
+    {
+        _ when setting == RulesSettings.Profile => $"; did you mean {Profile.Flag}?",
+        _ when setting == RulesSettings.Values => $"; did you mean {Values.Flag}?",
+        _ => "",
+    };
+
+    private static RuleValues LoadValues(CommandContext context)
+    {
+        var valuesFile = context.GetRawValue(Values);
+        var values = RuleValuesLoader.Load(
+            [.. context.Arguments.GetValues(Set).Select(FlagValueCleaner.Clean)],
+            context.ReadFlag(Profile),
+            context.Files.Read(valuesFile) is { } text ? (valuesFile.Text, text) : null,
+            context.Errors);
+        var flags = CommandLineSettings.Read([ConfigurationFile.Location], context.Flags, _ => null, context.Errors);
+        if (flags[ConfigurationFile.Location] is not { } path)
+        {
+            return values;
+        }
+
+        var clusters = ClusterRulesReader.Read(path, values, context.Files);
+        return context.Errors.HasErrors ? values : FleetValues.Combine(values, clusters, context.Errors);
+    }
+
+    // The exporter does not use the selectors, so this is no error in its rules.values file. It would keep the exporter from starting.
+    private static bool SelectsProbesByCluster(RuleValues values) =>
+        RuleValueParser.GetMatchedLabels(values.GetText(RuleValues.ProbeSelectorKey)).Contains("etcd_cluster");
 
     private static string FormatBackupWarning(string original, string copy) =>
         $"{original} differed from the new file, and was saved as {copy}. "

@@ -22,6 +22,9 @@ internal sealed class ConfigurationLoader(
     /// <inheritdoc cref="SettingFileReader.SkipsCredentials"/>
     public bool SkipsCredentials { get; init; }
 
+    /// <summary>Whether <c>--cluster.name</c> selects one of the clusters that the file names, instead of setting the name.</summary>
+    public bool SelectsCluster { get; init; }
+
     public ConfigurationResult Load() => Load(SettingCatalog.Global, includeFile: true);
 
     /// <summary>
@@ -80,9 +83,15 @@ internal sealed class ConfigurationLoader(
     private List<RawSettings> MergeClusters(RawSettings file, ConfigurationErrors errors)
     {
         List<RawSettings> clusters = [.. file.GetItemSections(ConfigurationFile.ClustersKey)];
-        return clusters.Count == 0 ? [ReadCommandLine(new RawSettings(), clusterCount: 1, errors)] : clusters.ConvertAll(cluster =>
+        if (clusters.Count == 0)
         {
-            var commandLine = ReadCommandLine(cluster, clusters.Count, errors);
+            return [ReadCommandLine(new RawSettings(), clusterCount: 1, selectedCount: 1, errors)];
+        }
+
+        var selected = SelectsCluster ? SelectClusters(clusters, errors) : clusters;
+        return selected.ConvertAll(cluster =>
+        {
+            var commandLine = ReadCommandLine(cluster, clusters.Count, selected.Count, errors);
             var merged = commandLine.MergeOver(cluster.DiscardInvalid(SettingCatalog.PerCluster, errors));
             if (!ClusterSettings.SpecifiesEndpoints(merged))
             {
@@ -93,14 +102,36 @@ internal sealed class ConfigurationLoader(
         });
     }
 
-    /// <summary>Reads the flags and environment variables that apply to one cluster of the file.</summary>
-    private RawSettings ReadCommandLine(RawSettings cluster, int clusterCount, ConfigurationErrors errors)
+    /// <summary>Returns the clusters that <c>--cluster.name</c> selects. The files of the others may belong to another team.</summary>
+    private List<RawSettings> SelectClusters(List<RawSettings> clusters, ConfigurationErrors errors)
+    {
+        var name = CommandLineSettings.Read([ClusterSettings.Name], flags, getVariable, errors)[ClusterSettings.Name];
+        if (name is null || !clusters.Exists(cluster => cluster.Has(ClusterSettings.Name.Name)))
+        {
+            return clusters;
+        }
+
+        var selected = clusters.FindAll(cluster => ClusterSettings.GetName(cluster) == name.Text);
+        if (selected.Count == 0)
+        {
+            var names = clusters.Select(cluster => QuotedText.Quote(ClusterSettings.GetName(cluster)));
+            errors.Add(name, $"the configuration file has no such cluster; it has {string.Join(", ", names)}");
+        }
+
+        return selected;
+    }
+
+    /// <summary>
+    /// Reads the flags and environment variables that apply to one cluster of the file. Selecting a cluster makes the flags unambiguous.
+    /// It does not change which variables apply, so that the cluster gets the same ones as in the exporter.
+    /// </summary>
+    private RawSettings ReadCommandLine(RawSettings cluster, int clusterCount, int selectedCount, ConfigurationErrors errors)
     {
         var precedence = new EtcdctlPrecedence(cluster, hasSeveralClusters: clusterCount > 1, getVariable, errors);
         var commandLine = precedence.ReadCommandLine(flags);
         var ignoresToken = clusterCount > 1 || cluster[AuthSettings.Username] is not null;
         EtcdctlVariables.Validate(VariableNames, precedence.GetVariable, commandLine, ignoresToken, errors);
-        if (clusterCount > 1)
+        if (selectedCount > 1)
         {
             var singleClusterSettings =
                 SettingCatalog.PerCluster.Where(setting => !setting.AppliesToAllClusters && commandLine.GetValues(setting).Any()).ToList();
@@ -115,7 +146,7 @@ internal sealed class ConfigurationLoader(
         return commandLine;
     }
 
-    private static void RejectDuplicateNames(List<RawSettings> rawClusters, List<ClusterConfiguration> clusters, ConfigurationErrors errors)
+    public static void RejectDuplicateNames(List<RawSettings> rawClusters, List<ClusterConfiguration> clusters, ConfigurationErrors errors)
     {
         var firstIndexes = new Dictionary<string, int>(StringComparer.Ordinal);
         for (var i = 0; i < clusters.Count; i++)

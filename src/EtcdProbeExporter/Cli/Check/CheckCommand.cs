@@ -8,6 +8,8 @@ namespace EtcdProbeExporter.Cli.Check;
 /// <summary>The <c>check</c> subcommand. It announces the writes that it will make, and the host then runs the probes.</summary>
 internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Group.All])
 {
+    public override bool SelectsCluster => true;
+
     protected override string Usage => """
         Usage: etcd-probe-exporter check [flags] [-o json]
 
@@ -19,8 +21,8 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
         By default, check writes one small key per endpoint under /etcd-probe/. Use
         --write none for a read-only check.
 
-        All configured clusters are checked, unless --shard and --total-shards select
-        the clusters of one shard.
+        All configured clusters are checked, unless --cluster.name selects one of them,
+        or --shard and --total-shards select those of one shard.
 
         Exit codes: 0 healthy, 1 problems found, 2 invalid usage or configuration.
 

@@ -8,7 +8,8 @@ internal static class ClusterSettings
         ClusterConfiguration.Default, cluster => cluster, (_, cluster) => cluster);
 
     public static readonly Setting Name = Group.Add(
-        "name --cluster.name", ValueParsers.Name, "Cluster name, used as the etcd_cluster label. Must be unique.",
+        "name --cluster.name", ValueParsers.Name,
+        "Cluster name, used as the etcd_cluster label. Must be unique. For check, the flag selects a cluster that the file names.",
         cluster => cluster.Name, (cluster, name) => cluster with { Name = name });
 
     public static readonly EndpointsSetting Endpoints = Group.Add(new EndpointsSetting(

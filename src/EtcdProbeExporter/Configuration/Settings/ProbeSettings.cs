@@ -77,7 +77,7 @@ internal static class ProbeSettings
     public static readonly Setting ElectionTimeout = Group.Add(
         "probe.election_timeout", ValueParsers.Duration.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(50)),
         "The value of etcd's --election-timeout, which is 5s on k3s and RKE2. "
-            + "Some thresholds of the status page and check scale with it. "
+            + "Some thresholds of the status page, check and rules --config.file scale with it. "
             + "A higher value makes the exporter wait longer before it considers an election overdue, a member without peer traffic hung, or two leaders a split brain.",
         probe => probe.ElectionTimeout, (probe, time) => probe with { ElectionTimeout = time });
 

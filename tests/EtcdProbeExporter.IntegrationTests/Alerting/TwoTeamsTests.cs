@@ -1,0 +1,92 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Harness.Alerting;
+using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.IntegrationTests.Rules;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Alerting;
+
+/// <summary>Follows the manual's example of two teams that share a configuration file, with a real Prometheus and Alertmanager.</summary>
+public sealed class TwoTeamsTests : IDisposable
+{
+    private const string Page = "docs/alerting.md";
+
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("two-teams-");
+
+    [EtcdFact("prometheus", "prometheus-alertmanager")]
+    public async Task Each_team_is_paged_only_for_its_own_cluster()
+    {
+        await using var k8s = await EtcdCluster.StartAsync(1);
+        await using var patroni = await EtcdCluster.StartAsync(1);
+        var file = WriteConfiguration(k8s, patroni);
+        var rules = await GenerateRulesAsync(file);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--config.file", file, "--probe.interval", "1s", "--probe.timeout", ExporterProcess.LongTimeout]);
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateRoutes(receiver));
+        await using var prometheus = await PrometheusProcess.StartAsync($$"""
+            global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
+            rule_files: ['{{rules}}/*.rules.yml']
+            alerting: { alertmanagers: [{ static_configs: [{ targets: ['127.0.0.1:{{alertmanager.Port}}'] }] }] }
+            scrape_configs: [{ job_name: probes, static_configs: [{ targets: ['127.0.0.1:{{exporter.Port}}'] }] }]
+            """);
+        await Condition.EventuallyAsync(
+            () => prometheus.QueryAsync("etcd_probe_cluster_writable == 1"), found => found.Count == 2,
+            Condition.Deadline, "both are scraped");
+
+        await k8s.Members[0].KillAsync();
+        await WaitForPageAsync("platform-pager");
+        await patroni.Members[0].KillAsync();
+        await WaitForPageAsync("db-pager");
+
+        receiver.All.Where(alert => alert.Receiver.EndsWith("pager", StringComparison.Ordinal))
+            .Select(alert => $"{alert.Receiver} {alert.Labels.GetValueOrDefault("etcd_cluster")}").Distinct().Should()
+            .BeEquivalentTo("platform-pager k8s", "db-pager patroni");
+        (await prometheus.QueryAsync("ALERTS{alertname='EtcdProbeWatchdog'}")).Should().ContainSingle();
+        (await prometheus.QueryAsync("ALERTS{alertname='EtcdProbeExporterDown',alertstate='firing',instance!=''}")).Should().BeEmpty();
+
+        Task WaitForPageAsync(string pager) => Condition.EventuallyAsync(
+            () => Task.FromResult(receiver.GetDeliveredNames(pager).Contains("EtcdClusterWritesFailing")),
+            2 * Condition.Deadline, $"{pager} is paged");
+    }
+
+    public void Dispose() => _directory.Delete(recursive: true);
+
+    private static string CreateRoutes(WebhookReceiver receiver)
+    {
+        var routes = Regex.Replace(Manual.ReadBlock(Page, "platform-pager"), "(?m)^", "        ");
+        var receivers = $$"""
+              - { name: platform-pager, webhook_configs: [{ url: '{{receiver.Url}}/platform-pager' }] }
+              - { name: db-pager, webhook_configs: [{ url: '{{receiver.Url}}/db-pager' }] }
+            """;
+        return AcceleratedRules.CreateAlertmanagerConfig(receiver.Url)
+            .Replace("4h\n      routes:\n", $"4h\n      routes:\n{routes}\n", StringComparison.Ordinal)
+            .Replace("\nreceivers:\n", $"\nreceivers:\n{receivers}\n", StringComparison.Ordinal);
+    }
+
+    private string WriteConfiguration(EtcdCluster k8s, EtcdCluster patroni)
+    {
+        File.WriteAllText(Path.Combine(_directory.FullName, "k8s.yml"), "labels.team: platform");
+        File.WriteAllText(Path.Combine(_directory.FullName, "patroni.yml"), Manual.ReadBlock(Page, "labels.team: db"));
+        var path = Path.Combine(_directory.FullName, "clusters.yml");
+        var endpoints = new Queue<string>([k8s.Endpoints, patroni.Endpoints]);
+        File.WriteAllText(path, Regex.Replace(Manual.ReadBlock(Page, "name: patroni"), @"\[10\..*\]", _ => $"[{endpoints.Dequeue()}]"));
+        return path;
+    }
+
+    private async Task<string> GenerateRulesAsync(string file)
+    {
+        var directory = Path.Combine(_directory.FullName, "rules");
+        var (exitCode, _, errors) = await ExporterProcess.RunAsync(["rules", "--config.file", file, "--output", directory]);
+        exitCode.Should().Be(0, errors);
+        foreach (var path in RecordingReplay.GetFullRules(directory))
+        {
+            var rules = await File.ReadAllTextAsync(path);
+            await File.WriteAllTextAsync(path, AcceleratedRules.Accelerate(rules, TimeSpan.Zero, AcceleratedRules.DefaultFactor));
+        }
+
+        return directory;
+    }
+}
