@@ -10,6 +10,9 @@ internal sealed record CheckConfiguration
 
     public FailOn FailOn { get; init; }
 
+    /// <summary>The failure tolerance that each cluster must be known to have, or null to require none.</summary>
+    public int? MinFailureTolerance { get; init; }
+
     /// <summary>Whether to compare the data of all members with HashKV.</summary>
     public bool Hash { get; init; }
 

@@ -101,7 +101,15 @@ internal static class CheckRunner
             await environment.Output.WriteAsync(string.Join('\n', tables));
         }
 
-        return checks.Any(check => check.HashError is not null) ? ExitCode.Failure : GetExitCode(reports, configuration.Check.FailOn);
+        var toleranceErrors = reports.Select(report => GetToleranceError(report, configuration.Check.MinFailureTolerance))
+            .OfType<string>().ToList();
+        foreach (var toleranceError in toleranceErrors)
+        {
+            await environment.Error.WriteLineAsync($"error: {toleranceError}");
+        }
+
+        var hasErrors = toleranceErrors.Count > 0 || checks.Any(check => check.HashError is not null);
+        return hasErrors ? ExitCode.Failure : GetExitCode(reports, configuration.Check.FailOn);
 
         OpenIncidentDocument? FindIncident(ClusterReport report) => remoteStatus?.FindCluster(report.State)?.Incident;
     }
@@ -136,6 +144,24 @@ internal static class CheckRunner
         var threshold = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
         var findings = reports.SelectMany(report => report.Diagnosis.Findings);
         return findings.Any(f => f.Level <= threshold) ? ExitCode.Failure : ExitCode.Success;
+    }
+
+    /// <summary>Returns an error unless the cluster is known to have the required failure tolerance, or none is required.</summary>
+    public static string? GetToleranceError(ClusterReport report, int? required)
+    {
+        var tolerance = report.State.View.FailureTolerance;
+        if (required is null || tolerance >= required)
+        {
+            return null;
+        }
+
+        var problem = tolerance switch
+        {
+            null => "the failure tolerance is unknown. It requires a leader, the member list and an endpoint for each voting member",
+            < 0 => "quorum is lost",
+            _ => $"the failure tolerance is {tolerance}",
+        };
+        return $"{CheckSettings.MinFailureTolerance.Flag} {required}: cluster {report.Name}: {problem}";
     }
 
     /// <summary>

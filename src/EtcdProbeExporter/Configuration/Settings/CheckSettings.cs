@@ -28,6 +28,14 @@ internal static class CheckSettings
         "Lowest severity that causes exit code 1: warning (tickets and pages) or critical (pages only).",
         check => check.FailOn, (check, severity) => check with { FailOn = severity });
 
+    public static readonly Setting MinFailureTolerance = Group.Add(
+        "--min-failure-tolerance",
+        new ValueParser<int?>("number", raw =>
+            ValueParsers.ParseWholeNumber(raw.Text) is { } number ? (number, null) : (null, "expected a whole number from 0")),
+        "Exit with code 1 unless at least this many more voting members can fail. An unknown failure tolerance fails too.",
+        check => check.MinFailureTolerance, (check, number) => check with { MinFailureTolerance = number },
+        defaultDescription: "none");
+
     public static readonly Setting UpgradeTo = Group.Add(
         "--upgrade-to", UpgradeTarget.Parser,
         "Report what blocks an upgrade to this etcd release, such as 3.7. Exits with code 1 if the upgrade is blocked.",

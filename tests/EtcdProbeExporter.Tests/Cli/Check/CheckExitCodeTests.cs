@@ -38,6 +38,24 @@ public sealed class CheckExitCodeTests
         CheckRunner.GetExitCode(reports, FailOn.Critical).Should().Be(criticalOnlyExitCode);
     }
 
+    [Theory]
+    [InlineData(1, 1, null)]
+    [InlineData(2, 1, null)]
+    [InlineData(null, null, null)]
+    [InlineData(1, 2, "the failure tolerance is 1")]
+    [InlineData(0, 1, "the failure tolerance is 0")]
+    [InlineData(-1, 0, "quorum is lost")]
+    [InlineData(null, 0, "the failure tolerance is unknown")]
+    public void Failure_tolerance_must_be_known_and_reach_the_required_one(int? tolerance, int? required, string? problem)
+    {
+        var healthy = TestClusters.Healthy();
+        var state = healthy with { View = healthy.View with { FailureTolerance = tolerance } };
+
+        var error = CheckRunner.GetToleranceError(new ClusterReport(new Diagnosis(state, [], null)), required);
+
+        (error?.Split(": ")[^1].Split(". ")[0]).Should().Be(problem);
+    }
+
     [Fact]
     public void Fail_on_defaults_to_warning() => new CheckConfiguration().FailOn.Should().Be(FailOn.Warning);
 

@@ -60,6 +60,7 @@ internal sealed record SettingSamples(string? Valid, string? OtherValid, string?
         ["--output"] = new("json", "table", "xml"),
         ["--exporter"] = new("http://a/", "http://b/", "nowhere"),
         ["--fail-on"] = new("critical", "warning", "info"),
+        ["--min-failure-tolerance"] = new("1", "2", "-1"),
         ["--upgrade-to"] = new("3.7", "3.6.11", "2.3"),
     };
 
