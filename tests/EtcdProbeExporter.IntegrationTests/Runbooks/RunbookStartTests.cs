@@ -58,6 +58,20 @@ public sealed class RunbookStartTests
         (await forced.RunAsync("etcdctl get known")).Should().Be("known\nnewer\n");
     }
 
+    [NodeFact]
+    public async Task Checks_before_a_start_show_the_keys_and_the_cluster_ID_without_a_quorum()
+    {
+        await using var cluster = await NodeCluster.StartAsync(ThreeNodes);
+        var running = cluster.Nodes[0];
+        await cluster.EtcdctlAsync(running, "put known before");
+        await Task.WhenAll(cluster.Nodes.Skip(1).Select(node => node.StopEtcdAsync()));
+
+        // Only the member list needs a quorum.
+        var output = await cluster.PasteAsync(running, $"{CheckBeforeStart.TrimEnd()} || true").SucceedsAsync();
+
+        output.Should().Contain("\"Count\" : 1").And.MatchRegex(@"cluster ID [0-9a-f]{8,}");
+    }
+
     /// <summary>The probes' own puts take the emptied members past the survivor's revision within a minute.</summary>
     [NodeFact]
     [Trait("EachRelease", "yes")]

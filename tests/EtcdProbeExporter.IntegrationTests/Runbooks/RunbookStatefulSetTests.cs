@@ -77,7 +77,7 @@ public sealed class RunbookStatefulSetTests
             await PasteAsync(cluster, "etcd-2", ReplacePod).StopsAsync("STOP: force-new-cluster is enabled");
         }
 
-        await workstation.RunAsync($"sed -i s/true/false/ {State}/configmap");
+        await workstation.RunAsync($"sed -i 's/force/# &/' {State}/configmap");
         var output = await PasteAsync(cluster, "etcd-2", ReplacePod).StopsAsync("STOP: etcd-2 has never served in the running cluster");
         (await workstation.RunAsync($"cat {State}/deleted")).Should().BeEmpty();
 

@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics;
 /// <item><c>h</c> has the original data. <c>l</c> is the same without a leader.</item>
 /// <item><c>e</c> was started empty and has the same IDs. <c>n</c> is the same with new IDs.</item>
 /// <item><c>r</c> was restored with new IDs, and <c>u</c> is the same on etcd 3.5, which lists no name until a member starts.</item>
-/// <item><c>s</c> is a separate cluster of its own, and <c>o</c> is another cluster that has been running and has keys.</item>
+/// <item><c>s</c> and <c>x</c> are each a cluster of their own, and <c>o</c> is another cluster that has been running and has keys.</item>
 /// <item><c>-</c> refuses connections, and <c>?</c> does not respond.</item>
 /// </list>
 /// </summary>
@@ -100,6 +100,7 @@ internal sealed class DataIncident
             'u' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 13, cluster: NewClusterId), unnamed),
             'o' => (TestMembers.Status(id + 10, 11, commit: 110, revision: 102, cluster: NewClusterId), newIds),
             's' => (TestMembers.Status(99, 99, commit: 4, revision: 1, cluster: StrayClusterId), [original[(int)id - 1] with { Id = 99 }]),
+            'x' => (TestMembers.Status(98, 98, commit: 4, revision: 1, cluster: 0xbee), [original[(int)id - 1] with { Id = 98 }]),
             _ => throw new ArgumentOutOfRangeException(nameof(condition)),
         };
     }

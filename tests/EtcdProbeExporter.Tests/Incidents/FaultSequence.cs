@@ -35,8 +35,11 @@ internal sealed class FaultSequence(params IReadOnlyList<SimulatedFault> faults)
     private readonly Dictionary<(int Member, ProbeOperation Operation), List<ProbeResult>> _results = [];
     private readonly Dictionary<int, EndpointSnapshot> _statuses = [];
 
+    /// <summary>How long the simulation continues after the last fault.</summary>
+    public int QuietSeconds { get; init; } = 180;
+
     /// <summary>The last second of the simulation, by which every incident has closed.</summary>
-    public int End => faults.Max(fault => fault.To) + 180;
+    public int End => faults.Max(fault => fault.To) + QuietSeconds;
 
     public static double ToSeconds(DateTimeOffset at) => (at - TestClusters.Now).TotalSeconds;
 

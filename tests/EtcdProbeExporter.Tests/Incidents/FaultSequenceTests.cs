@@ -46,6 +46,14 @@ public sealed class FaultSequenceTests
     }
 
     [Fact]
+    public void Flapping_ends_with_its_last_outage()
+    {
+        var incidents = Replay(new(new(Down, 3, 60, 100), new(Down, 3, 120, 160), new(Down, 3, 180, 220)) { QuietSeconds = 400 });
+
+        ToSeconds(incidents.Should().ContainSingle().Subject.Ended!.Value).Should().BeApproximately(220, Tolerance);
+    }
+
+    [Fact]
     public void Wrong_password_is_no_outage_and_leaves_it_unknown_whether_clients_could_write()
     {
         var incident = Replay(new(new SimulatedFault(WrongPassword, 1, 60, 120))).Should().ContainSingle().Subject;
@@ -87,7 +95,9 @@ public sealed class FaultSequenceTests
             var to = from + random.Next(30, 80);
             var follower = random.Next(2, 4);
             var kind = random.GetItems([Down, Down, Slow, Foreign, WrongPassword], 1)[0];
-            faults.Add(new SimulatedFault(kind, follower, from, to));
+
+            // Slow puts without a known cause are only a notice for their first 30 seconds.
+            faults.Add(new SimulatedFault(kind, follower, from, kind == Slow ? Math.Max(to, from + 30 + Tolerance) : to));
             if (kind == Down && random.Next(2) == 0)
             {
                 faults.Add(new SimulatedFault(Down, 5 - follower, from + random.Next(10), to + random.Next(-5, 60)));

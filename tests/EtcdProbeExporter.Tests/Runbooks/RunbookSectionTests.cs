@@ -18,7 +18,6 @@ public sealed class RunbookSectionTests
             .Equal(new RunbookSection("MemberWillNotStart", "start-a-member"));
 
     [Theory]
-    [InlineData("down_after_split", "MemberWillNotStart#start-a-member")]
     [InlineData("down_with_full_disk", "MemberWillNotStart#start-a-member")]
     [InlineData("original_cluster", "EtcdSplitBrain#diagnosis")]
     [InlineData("frozen", "Platforms#restart-a-member")]
@@ -34,6 +33,12 @@ public sealed class RunbookSectionTests
     public void Step_links_to_its_procedure(string cause, string link) =>
         CauseDefinitionTests.Definitions.Where(definition => definition.Name == cause).Select(FindSection)
             .Select(section => $"{section.Page}#{section.Anchor}").Distinct().Should().Equal(link);
+
+    [Theory]
+    [InlineData("hhh hhs hh-")]
+    [InlineData("ee?")]
+    public void Step_that_keeps_a_member_stopped_links_to_the_checks(string incident) =>
+        RunbookSection.ForStep(new DataIncident().Run(incident).FirstStep!).Anchor.Should().Be("start-a-member");
 
     [Fact]
     public void Step_that_was_held_back_does_not_link_to_the_replacement()

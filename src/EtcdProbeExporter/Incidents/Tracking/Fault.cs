@@ -60,8 +60,8 @@ internal sealed record Fault
     /// <summary>Zero for a fault that was read from the journal or the API.</summary>
     internal TimeAsCause TimeAsCause { get; init; }
 
-    /// <summary>When slowness last delayed a request. Null for any other fault, which lasts as long as its finding.</summary>
-    internal DateTimeOffset? LastSlowAt { get; init; }
+    /// <summary>When slowness or flapping last affected a request. Null for any other fault, which lasts as long as its finding.</summary>
+    internal DateTimeOffset? LastSymptomAt { get; init; }
 
     /// <inheritdoc cref="Finding.IsInQuietPeriod"/>
     internal bool IsInQuietPeriod { get; init; }

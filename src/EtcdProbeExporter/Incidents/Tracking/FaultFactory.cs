@@ -3,6 +3,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
@@ -45,7 +46,7 @@ internal static class FaultFactory
                 DoNow = diagnosis.GetStepText(f),
                 Since = since,
                 Seconds = (state.TakenAt - since).TotalSeconds,
-                LastSlowAt = f.IsSlowness ? SlowRequests.GetEnd(f, diagnosis) : null,
+                LastSymptomAt = FindLastSymptom(f, diagnosis),
                 IsInQuietPeriod = f.IsInQuietPeriod,
                 IsCause = isCause,
                 TimeAsCause = isCause ? time : default,
@@ -88,6 +89,21 @@ internal static class FaultFactory
         return SlowRequests.FindStart(finding, diagnosis, from) ?? (since >= earliest ? since : now);
 
         static DateTimeOffset Later(DateTimeOffset first, DateTimeOffset second) => first > second ? first : second;
+    }
+
+    /// <summary>Slowness and flapping are found in a window, so their findings outlast them.</summary>
+    private static DateTimeOffset? FindLastSymptom(Finding finding, Diagnosis diagnosis)
+    {
+        if (finding.IsSlowness)
+        {
+            return SlowRequests.GetEnd(finding, diagnosis);
+        }
+
+        var state = diagnosis.State;
+        var isAboutOutages = finding.Cause == UnclassifiedCauses.Flapping || finding.Cause?.Name == StartupCauses.RestartingRepeatedly.Name;
+        return isAboutOutages && state.FindEndpoint(finding.Endpoint)?.Outages is { Spans: [.., { EndedAt: { } endedAt }] } outages
+            ? state.TakenAt - (outages.UpdatedAt - endedAt)
+            : null;
     }
 
     /// <summary>Such a finding says that the cluster fails requests, which the probe has not shown.</summary>

@@ -147,7 +147,7 @@ internal static class IncidentFactory
             Level = recorded.IsCritical ? recorded.Level : current.Level,
             DoNow = current.DoNow, // An earlier step may no longer be safe.
             Until = null,
-            LastSlowAt = current.IsInQuietPeriod ? recorded.LastSlowAt : current.LastSlowAt,
+            LastSymptomAt = current.IsInQuietPeriod ? recorded.LastSymptomAt : current.LastSymptomAt,
             Seconds = recorded.Seconds + elapsed,
         };
     }
@@ -160,13 +160,13 @@ internal static class IncidentFactory
         }
 
         var described = recorded.Evidence is { } evidence ? WithDescription(recorded, evidence.SelectBest()) : recorded;
-        var until = recorded.LastSlowAt ?? at;
+        var until = recorded.LastSymptomAt ?? at;
         until = until > recorded.Since ? until : recorded.Since;
         return described with
         {
             Until = until,
             Seconds = Math.Max(0, recorded.Seconds - (at - until).TotalSeconds),
-            LastSlowAt = null,
+            LastSymptomAt = null,
             IsInQuietPeriod = false,
         };
     }

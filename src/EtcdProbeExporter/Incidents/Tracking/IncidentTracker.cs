@@ -171,7 +171,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             Costs = Costs?.ShiftTimestamps(offset),
         };
 
-        Fault ShiftFault(Fault f) => f with { Since = f.Since + offset, Until = f.Until + offset, LastSlowAt = f.LastSlowAt + offset };
+        Fault ShiftFault(Fault f) =>
+            f with { Since = f.Since + offset, Until = f.Until + offset, LastSymptomAt = f.LastSymptomAt + offset };
     }
 
     /// <summary>

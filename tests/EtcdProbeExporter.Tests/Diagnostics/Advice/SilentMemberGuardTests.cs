@@ -51,7 +51,7 @@ public sealed class SilentMemberGuardTests
     [InlineData("hhh hhs hh- l--", "down m2")]
     [InlineData("hhh hhs hh- l?-", "silent m2")]
     [InlineData("hhh hhs hh- ll- ll-", "nobody_leads ")]
-    [InlineData("hhh hhs hh- hs- l--", "down_after_split m3")]
+    [InlineData("hhh hhs hh- hx- l--", "down_after_split m3")]
     public void Cautious_step_ranks_above_its_own_consequences_only(string steps, string first)
     {
         var step = new DataIncident().Run(steps).FirstStep!;
