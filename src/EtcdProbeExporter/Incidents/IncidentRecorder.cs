@@ -22,6 +22,9 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 {
     public const int MaxEvents = 250;
 
+    /// <summary>A full journal is read within seconds, so only a stalled disk reaches this limit.</summary>
+    private const int MaxWaitingEvaluations = 120;
+
     /// <summary>
     /// Evaluations are at most three seconds apart. A gap longer than this means that the exporter was paused and has no data.
     /// </summary>
@@ -38,6 +41,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 
     private readonly Lock _lock = new();
     private readonly RecentWrites _recentWrites = new();
+    private readonly Queue<(Diagnosis Diagnosis, Instant At, WriteTally Writes)> _waiting = [];
     private ImmutableList<TimelineEvent> _events = [];
     private ImmutableList<Incident> _closedIncidents = [];
     private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
@@ -52,7 +56,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 
     public string Cluster => cluster;
 
-    /// <summary>Completes once the history of earlier processes is restored. Evaluations are not recorded until then.</summary>
+    /// <summary>Completes once the history of earlier processes is restored. Evaluations wait until then.</summary>
     public Task Restoring { get; set; } = Task.CompletedTask;
 
     /// <summary>The most recent events, oldest first.</summary>
@@ -91,6 +95,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
                 Stop("the cluster's endpoints were replaced in the configuration");
                 _writes = default;
                 _recentWrites.Clear();
+                _waiting.Clear();
             }
 
             _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
@@ -158,14 +163,21 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         lock (_lock)
         {
             _endpoints = probes.Endpoints;
-            if (_previous is not null || (probes.IsFirstRoundComplete && Restoring.IsCompleted))
+            var hasStarted = _previous is not null || _waiting.Count > 0 || probes.IsFirstRoundComplete;
+            if (hasStarted && (_waiting.Count < MaxWaitingEvaluations || Restoring.IsCompleted))
             {
-                RecordChanges(diagnosis, time.Now());
+                _waiting.Enqueue((diagnosis, time.Now(), _writes));
+                _writes = default;
+            }
+
+            while (Restoring.IsCompleted && _waiting.TryDequeue(out var next))
+            {
+                RecordChanges(next.Diagnosis, next.At, next.Writes);
             }
         }
     }
 
-    private void RecordChanges(Diagnosis diagnosis, Instant now)
+    private void RecordChanges(Diagnosis diagnosis, Instant now, WriteTally writes)
     {
         var state = diagnosis.State;
         var elapsed = _previous is null ? TimeSpan.Zero : now - _evaluatedAt;
@@ -213,7 +225,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         events.AddRange(clusterEvents);
         var previousIncident = _tracker.Incident;
         _tracker = _tracker.Update(diagnosis, new EvaluationDelta(events, elapsed) { EarlierEvents = _events });
-        _recentWrites.Add(_writes, state.TakenAt);
+        _recentWrites.Add(writes, state.TakenAt);
 
         // Writes during the recovery period count only if a fault follows.
         if (_tracker.Incident is { } incident && (incident.RecoveredAt is null || previousIncident is { RecoveredAt: null }))
@@ -224,7 +236,6 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         _previous = diagnosis;
         _evaluatedAt = now;
         _takenAt = state.TakenAt;
-        _writes = default;
         _exporterDownSince = null;
         if (events.Count > 0)
         {

@@ -97,7 +97,14 @@ internal sealed class IncidentEndpoints(IncidentStore incidentStore, IExporterSt
         var cluster = context.Request.GetQueryValue("cluster");
         return cluster is not null && !exporter.Shard.Owns(cluster)
             ? ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster)
-            : route.ServeAsync(context, response => render(response, cluster, getSince()));
+            : ServeAsync();
+
+        // An empty list would also be wrong while the journal is being read.
+        async Task ServeAsync()
+        {
+            await incidentStore.Restoring.WaitAsync(context.RequestAborted);
+            await route.ServeAsync(context, response => render(response, cluster, getSince()));
+        }
     }
 
     /// <summary>Returns null for invalid text. A duration counts back from the moment of rendering, because a request may wait.</summary>

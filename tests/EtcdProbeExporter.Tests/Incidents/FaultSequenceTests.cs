@@ -54,6 +54,23 @@ public sealed class FaultSequenceTests
     }
 
     [Fact]
+    public void Disk_that_pages_is_named_although_another_member_was_down_for_longer()
+    {
+        var incident = Replay(new(new SimulatedFault(Down, 3, 60, 200)))[0];
+        var slowDisk = incident.Cause with
+        {
+            Cause = "slow_disk",
+            Alert = "EtcdWalFsyncSlow",
+            Endpoint = "m1:2379",
+            Member = "m1",
+            Level = "critical",
+            IsCause = false,
+        };
+
+        (incident with { Faults = [.. incident.Faults, slowDisk] }).Sentence.Should().Mention("m3 was down", "m1 had a slow disk");
+    }
+
+    [Fact]
     public void Wrong_password_is_no_outage_and_leaves_it_unknown_whether_clients_could_write()
     {
         var incident = Replay(new(new SimulatedFault(WrongPassword, 1, 60, 120))).Should().ContainSingle().Subject;

@@ -108,12 +108,9 @@ internal sealed class RotatingFile
         Write(next, line);
     }
 
-    /// <summary>The file is opened, because <see cref="FileInfo.Length"/> does not follow a symbolic link.</summary>
-    private static long GetLength(string path)
-    {
-        using var file = OpenForReading(path);
-        return file?.Length ?? 0;
-    }
+    /// <summary>The file is not opened, because another user's rotated file may be unreadable.</summary>
+    private static long GetLength(string path) =>
+        PhysicalPath.Resolve(path) is { } target && new FileInfo(target) is { Exists: true } file ? file.Length : 0;
 
     private static void Write(SafeFileHandle file, ReadOnlySpan<byte> line)
     {

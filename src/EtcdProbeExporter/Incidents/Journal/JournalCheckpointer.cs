@@ -3,9 +3,8 @@ using EtcdProbeExporter.Common.Files;
 namespace EtcdProbeExporter.Incidents.Journal;
 
 /// <summary>
-/// Appends lines to the journal, and keeps the recent incidents of every cluster in it. An incident is copied only if the journal loses it,
-/// because a rotation discards the previously rotated file, or because another program moves or deletes a file. A start copies nothing.
-/// This class is not thread-safe.
+/// Appends lines to the journal, and keeps the recent incidents of every cluster in it. They are copied after a rotation, or when another
+/// program moves or deletes a file. A start copies nothing. This class is not thread-safe.
 /// </summary>
 /// <remarks>
 /// Exporters that share the file also copy each other's incidents, because their writes displace those of an idle or stopped exporter.
@@ -18,8 +17,14 @@ internal sealed class JournalCheckpointer(
     /// <summary>Copies leave the rest of a file to new lines. Otherwise, each line would cause another rotation.</summary>
     private const double MaxCopiedShare = 0.9;
 
+    /// <summary>
+    /// Incidents that are still in the rotated file are copied too, within this share of a file. The next rotation then discards nothing
+    /// that only this process has, which a crash before the copies are written would lose.
+    /// </summary>
+    private const double MaxSpareShare = 0.5;
+
     private readonly LatestIncidents _incidents = new(JournalContent.RestoredIncidents);
-    private Queue<JournalLine>? _copies; // Null unless a checkpoint is due.
+    private Queue<(JournalLine Line, double MaxShare)>? _copies; // Null unless a checkpoint is due.
     private (long Current, long Rotated) _lengths = file.GetLengths(); // After this exporter's latest write.
 
     /// <summary>Remembers the incidents of other exporters and of earlier processes.</summary>
@@ -54,7 +59,7 @@ internal sealed class JournalCheckpointer(
         var isFull = file.IsFull(lengths.Current, line);
         if (_copies is null && (isFull || lengths.Current < _lengths.Current || lengths.Rotated != _lengths.Rotated))
         {
-            _copies = SelectCopies(remaining: read(!isFull));
+            _copies = SelectCopies(remaining: read(!isFull), isRotation: isFull);
         }
 
         file.Append(line);
@@ -64,28 +69,30 @@ internal sealed class JournalCheckpointer(
     /// <summary>Appends the next copy. Returns false if none is due, or if there is no room for more.</summary>
     public bool AppendCopy()
     {
-        var bytes = _copies is { Count: > 0 } ? _copies.Peek().ToBytes() : null;
-        if (bytes is null || _lengths.Current + bytes.Length > MaxCopiedShare * file.MaxFileSize)
+        var bytes = _copies is { Count: > 0 } ? _copies.Peek().Line.ToBytes() : null;
+        if (bytes is null || _lengths.Current + bytes.Length > _copies!.Peek().MaxShare * file.MaxFileSize)
         {
             _copies = null;
             return false;
         }
 
         Append(bytes);
-        _copies!.Dequeue();
+        _copies.Dequeue();
         return true;
     }
 
     /// <summary>
     /// Returns the missing incidents: the latest of each cluster, then the second latest, and so on. This exporter's open incidents are
-    /// always copied, because only a copy has their timeline.
+    /// always copied, because only a copy has their timeline. A rotation adds the other incidents after those.
     /// </summary>
-    private Queue<JournalLine> SelectCopies(JournalContent remaining)
+    private Queue<(JournalLine, double)> SelectCopies(JournalContent remaining, bool isRotation)
     {
         Remember(remaining);
         _incidents.Remove(line => writer.Owns(line) && !isProbed(line.Incident!.Cluster));
         var stored = remaining.Incidents.ToDictionary(incident => incident.Id);
-        return new Queue<JournalLine>(_incidents.RankByRecency().Where(IsMissing));
+        var isMissing = _incidents.RankByRecency().ToLookup(IsMissing);
+        var spare = isRotation ? isMissing[false] : [];
+        return new([.. isMissing[true].Select(line => (line, MaxCopiedShare)), .. spare.Select(line => (line, MaxSpareShare))]);
 
         bool IsMissing(JournalLine line) => stored.GetValueOrDefault(line.Incident!.Id) switch
         {

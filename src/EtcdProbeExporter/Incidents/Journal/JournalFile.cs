@@ -134,8 +134,18 @@ internal sealed partial class JournalFile : IAsyncDisposable
     private static string FormatError(string path, Exception e) =>
         $"journal.file {QuotedText.Quote(path)}: cannot write to the file: {RegularFile.DescribeError(e)}";
 
-    private JournalContent Read(bool includesRotated) =>
-        JournalContent.ParseRecent(RotatingFile.ReadLines(_path, includesRotated).Select(CountLine));
+    private JournalContent Read(bool includesRotated)
+    {
+        try
+        {
+            return JournalContent.ParseRecent(RotatingFile.ReadLines(_path, includesRotated).Select(CountLine));
+        }
+        catch (UnauthorizedAccessException e) when (includesRotated)
+        {
+            Log.RotatedFileUnreadable(_logger, e.Message);
+            return Read(includesRotated: false);
+        }
+    }
 
     private string CountLine(string line)
     {
@@ -248,5 +258,8 @@ internal sealed partial class JournalFile : IAsyncDisposable
 
         [LoggerMessage(402, LogLevel.Warning, "journal writes resumed")]
         public static partial void WritesResumed(ILogger logger, long lost);
+
+        [LoggerMessage(403, LogLevel.Warning, "rotated journal is unreadable; using only the current file")]
+        public static partial void RotatedFileUnreadable(ILogger logger, string error);
     }
 }

@@ -118,12 +118,16 @@ internal static class IncidentHeadline
         isOngoing ? fault.Definition.PresentTense : fault.Definition.PastTense;
 
     /// <summary>
-    /// Describes the other endpoints that have specific faults. While any fault is ongoing, only ongoing faults are included.
+    /// Describes the other endpoints that have specific faults, or a degradation that pages. While any fault is ongoing, only ongoing
+    /// faults are included.
     /// </summary>
     private static IEnumerable<string> DescribeOtherFaults(Incident incident, bool isOngoing)
     {
         var cause = incident.Cause;
-        var others = GetSpecificEndpointFaults(incident).Where(f => f.Endpoint != cause.Endpoint && (!isOngoing || f.Until is null));
+        var pagingDegradations = incident.Faults.Where(
+            f => f is { Endpoint: not null, IsCritical: true, Definition.IsDegradation: true } && !cause.Definition.IsDegradation);
+        var others = GetSpecificEndpointFaults(incident).Concat(pagingDegradations)
+            .Where(f => f.Endpoint != cause.Endpoint && (!isOngoing || f.Until is null));
         var hasSameCause = others.ToLookup(f => f.Definition.Name == cause.Definition.Name);
         var same = hasSameCause[true].Select(GetSubject).Distinct().ToList();
         var different = hasSameCause[false].DistinctBy(GetSubject).Where(f => !same.Contains(GetSubject(f))).ToList();

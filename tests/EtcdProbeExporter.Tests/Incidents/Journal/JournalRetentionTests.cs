@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Timeline;
@@ -31,6 +32,19 @@ public sealed class JournalRetentionTests : IDisposable
         }
 
         new FileInfo(JournalPath).Length.Should().BeInRange(size, size + 2000, "only the exporter's own events were added");
+    }
+
+    /// <summary>A crash right after the next rotation leaves only what is now the current file.</summary>
+    [Fact]
+    public async Task Current_file_has_every_incident_before_the_next_rotation()
+    {
+        var clusters = CreateNames(2);
+        var maxSize = 8 * WriteIncidents(clusters, long.MaxValue);
+
+        await RunAsync(clusters, maxSize, addedBytes: maxSize / 2);
+
+        File.Exists($"{JournalPath}.1").Should().BeTrue();
+        JournalContent.Parse(File.ReadLines(JournalPath)).Incidents.Should().HaveCount(2 * Incident.MaxRetained);
     }
 
     /// <summary>The incidents need more room than one of the two files has.</summary>
@@ -73,18 +87,21 @@ public sealed class JournalRetentionTests : IDisposable
     }
 
     [Fact]
-    public void Evaluations_are_recorded_only_after_the_history_is_restored()
+    public void Fault_that_ends_before_the_history_is_restored_is_recorded_afterward()
     {
         var restoring = new TaskCompletionSource();
         var recorder = new TestIncidentRecorder();
         recorder.History.Restoring = restoring.Task;
         recorder.Record(TestClusters.HungLeader(), 3);
+        recorder.ReportPut(5, FailureReason.Timeout);
+        recorder.Record(TestClusters.HungLeader());
+        recorder.Record(TestClusters.Healthy());
         recorder.Lines.Should().BeEmpty("the incident may continue one in the journal");
 
         restoring.SetResult();
-        recorder.Record(TestClusters.HungLeader());
+        recorder.Record(TestClusters.Healthy());
 
-        recorder.History.Incidents.Should().ContainSingle();
+        recorder.History.Incidents.Should().ContainSingle().Which.Cost.WritesFailed.Should().Be(1);
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
