@@ -49,6 +49,8 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
     private Instant _writtenAt;
     private DateTimeOffset? _exporterDownSince;
     private DateTimeOffset? _observedSince;
+    private Coverage? _coverage;
+    private bool _areWritesDisabled;
 
     public string Cluster => cluster;
 
@@ -73,6 +75,24 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
     /// <summary>The start of the period that <see cref="Events"/> covers. Once that list is full, earlier events are dropped.</summary>
     public DateTimeOffset? ObservedSince => _events.Count < MaxEvents ? _observedSince : _events[0].At;
 
+    /// <summary>The period that <see cref="Incidents"/> covers, or null if nothing is recorded yet.</summary>
+    public Coverage? Coverage
+    {
+        get
+        {
+            lock (_lock)
+            {
+                if (_coverage is null)
+                {
+                    return null;
+                }
+
+                var coverage = _coverage with { Until = _exporterDownSince, WritesDisabled = _areWritesDisabled };
+                return _closedIncidents.Count < Incident.MaxRetained ? coverage : coverage.DropBefore(_closedIncidents[0].Began);
+            }
+        }
+    }
+
     /// <summary>Starts or resumes recording. The previous cluster state is discarded, because it may be out of date.</summary>
     /// <param name="configuration">
     /// The configuration from now on. If it keeps none of the probed addresses, the open incident is closed, because the new endpoints
@@ -95,13 +115,19 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 
             _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
             _previous = null;
+            _areWritesDisabled = probe.Write == WriteMode.None;
         }
     }
 
     /// <summary>Restores the history that an earlier process wrote. Call this before an evaluation is recorded.</summary>
     /// <param name="firstSeen">The start of the period that the journal covers. If null, the time of the first event is used.</param>
+    /// <param name="coverage">The period that the incidents cover, or null if the journal has no line of this cluster.</param>
     public void Restore(
-        IReadOnlyList<TimelineEvent> events, IReadOnlyList<Incident> incidents, DateTimeOffset lastSeen, DateTimeOffset? firstSeen = null)
+        IReadOnlyList<TimelineEvent> events,
+        IReadOnlyList<Incident> incidents,
+        DateTimeOffset lastSeen,
+        DateTimeOffset? firstSeen = null,
+        Coverage? coverage = null)
     {
         lock (_lock)
         {
@@ -109,6 +135,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
             _closedIncidents = [.. incidents.Where(i => i.Ended is not null).TakeLast(Incident.MaxRetained)];
             _tracker = _tracker.Restore(incidents);
             _exporterDownSince = lastSeen;
+            _coverage = coverage;
             _observedSince = firstSeen ?? (events.Count > 0 ? events[0].At : lastSeen);
         }
     }
@@ -221,6 +248,7 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
             _tracker = _tracker with { Incident = incident with { Cost = incident.Cost.Add(_recentWrites.Take(incident.Began)) } };
         }
 
+        UpdateCoverage(state, events);
         _previous = diagnosis;
         _evaluatedAt = now;
         _takenAt = state.TakenAt;
@@ -233,6 +261,13 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         }
 
         WriteIncidentIfDue(previousIncident, state.TakenAt, now);
+    }
+
+    private void UpdateCoverage(ClusterState state, List<TimelineEvent> events)
+    {
+        // An incident that is open at the first evaluation began with an earlier probe.
+        _coverage ??= new Coverage { Cluster = cluster, Since = _tracker.Incident?.Began ?? state.TakenAt };
+        _coverage = events.Aggregate(_coverage, (coverage, timelineEvent) => coverage.Add(timelineEvent));
     }
 
     private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, Instant now)

@@ -35,6 +35,10 @@ internal sealed class IncidentStore(TimeProvider time, JournalFile? journal = nu
             .OrderBy(i => i.Began),
     ];
 
+    /// <summary>Returns the period that the incidents cover, for the named cluster or for each cluster.</summary>
+    public IReadOnlyList<Coverage> GetCoverage(string? cluster = null) =>
+        [.. GetHistories(cluster).Select(c => c.Coverage).OfType<Coverage>().OrderBy(c => c.Cluster, StringComparer.Ordinal)];
+
     /// <summary>
     /// Returns the events of the named cluster, or of all clusters, oldest first. The exporter's own events are always included.
     /// </summary>
@@ -122,7 +126,8 @@ internal sealed class IncidentStore(TimeProvider time, JournalFile? journal = nu
                 [.. restored.Events.Where(e => e.Cluster == recorder.Cluster)],
                 [.. restored.Incidents.Where(i => i.Cluster == recorder.Cluster)],
                 lastSeen,
-                firstSeen: restored.Events.Count > 0 ? restored.Events[0].At : null);
+                firstSeen: restored.Events.Count > 0 ? restored.Events[0].At : null,
+                restored.Coverage.FirstOrDefault(c => c.Cluster == recorder.Cluster));
         }
     }
 

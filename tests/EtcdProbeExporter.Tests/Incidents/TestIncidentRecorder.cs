@@ -28,7 +28,7 @@ internal sealed class TestIncidentRecorder
         History = new IncidentRecorder("prod", _time, Lines.Add);
         if (restored is not null)
         {
-            History.Restore(restored.Events, restored.Incidents, restored.LastSeen!.Value);
+            History.Restore(restored.Events, restored.Incidents, restored.LastSeen!.Value, coverage: restored.Coverage.SingleOrDefault());
         }
 
         Configure(Configuration);

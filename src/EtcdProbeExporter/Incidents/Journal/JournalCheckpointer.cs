@@ -20,6 +20,7 @@ internal sealed class JournalCheckpointer(
 
     private readonly LatestIncidents _incidents = new(JournalContent.RestoredIncidents);
     private Queue<JournalLine>? _copies; // Null unless a checkpoint is due.
+    private JournalLine? _clusterList; // Dated like this exporter's latest line.
     private (long Current, long Rotated) _lengths = file.GetLengths(); // After this exporter's latest write.
 
     /// <summary>Remembers the incidents of other exporters and of earlier processes.</summary>
@@ -39,6 +40,11 @@ internal sealed class JournalCheckpointer(
     public byte[] Serialize(JournalLine line)
     {
         var own = line with { Writer = writer.Id };
+        if ((line.Clusters ?? _clusterList?.Clusters) is { } clusters)
+        {
+            _clusterList = new JournalLine { At = line.At, Clusters = clusters, Writer = writer.Id };
+        }
+
         if (line.Incident is not null)
         {
             _incidents.Add(own);
@@ -78,14 +84,15 @@ internal sealed class JournalCheckpointer(
 
     /// <summary>
     /// Returns the missing incidents: the latest of each cluster, then the second latest, and so on. This exporter's open incidents are
-    /// always copied, because only a copy has their timeline.
+    /// always copied, because only a copy has their timeline. The list of its clusters comes first, so that each file has one.
     /// </summary>
     private Queue<JournalLine> SelectCopies(JournalContent remaining)
     {
         Remember(remaining);
         _incidents.Remove(line => writer.Owns(line) && !isProbed(line.Incident!.Cluster));
         var stored = remaining.Incidents.ToDictionary(incident => incident.Id);
-        return new Queue<JournalLine>(_incidents.RankByRecency().Where(IsMissing));
+        var missing = _incidents.RankByRecency().Where(IsMissing);
+        return new Queue<JournalLine>(_clusterList is null ? missing : missing.Prepend(_clusterList));
 
         bool IsMissing(JournalLine line) => stored.GetValueOrDefault(line.Incident!.Id) switch
         {

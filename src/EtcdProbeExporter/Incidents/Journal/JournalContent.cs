@@ -21,6 +21,9 @@ internal sealed record JournalContent(
     /// <summary>The incidents in the order in which they began, with their timelines.</summary>
     public IReadOnlyList<Incident> Incidents => [.. IncidentLines.Select(line => line.Incident!)];
 
+    /// <summary>The period that the journal covers for each cluster of which it has a line.</summary>
+    public IReadOnlyList<Coverage> Coverage { get; private init; } = [];
+
     /// <summary>The time of each writer's last line. Lines without a writer have an empty key.</summary>
     private Dictionary<string, DateTimeOffset> LastSeenByWriter { get; init; } = [];
 
@@ -38,6 +41,7 @@ internal sealed record JournalContent(
         var incidents = new LatestIncidents(maxIncidents);
         var lastSeenByWriter = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
         var writerByCluster = new Dictionary<string, string>(StringComparer.Ordinal);
+        var coverage = new JournalCoverage();
         foreach (var (position, line) in lines.Select(JournalLine.Parse).OfType<JournalLine>().Index())
         {
             // The copy of an incident keeps the time of its original.
@@ -47,6 +51,7 @@ internal sealed record JournalContent(
                 lastSeenByWriter[writer] = line.At;
             }
 
+            coverage.Add(line);
             if (line.Event is { } timelineEvent)
             {
                 var cluster = timelineEvent.Cluster ?? "";
@@ -74,6 +79,7 @@ internal sealed record JournalContent(
         var allEvents = events.Values.SelectMany(entries => entries).OrderBy(entry => entry.Position).Select(entry => entry.Event);
         return new JournalContent([.. allEvents], [.. completed], lastSeenByWriter.Values.Max(at => (DateTimeOffset?)at))
         {
+            Coverage = coverage.ToList(lastSeenByWriter),
             LastSeenByWriter = lastSeenByWriter,
             WriterByCluster = writerByCluster,
         };

@@ -105,6 +105,11 @@ internal sealed partial class JournalFile : IAsyncDisposable
     /// </summary>
     public void RetainClusters(IReadOnlyCollection<string> clusters)
     {
+        if (_clusters?.ToHashSet().SetEquals(clusters) != true)
+        {
+            Add(new JournalLine { At = _time.GetUtcNow(), Clusters = [.. clusters] });
+        }
+
         _clusters = clusters;
         _mayRead.TrySetResult();
     }

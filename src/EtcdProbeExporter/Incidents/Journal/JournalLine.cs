@@ -28,6 +28,12 @@ internal sealed record JournalLine
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Incident? Incident { get; init; }
 
+    /// <summary>
+    /// The clusters that the writer probes from now on, because a healthy cluster has no other line. Earlier releases read a heartbeat.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Clusters { get; init; }
+
     /// <summary>The <see cref="JournalWriter.Id"/> of the exporter that recorded the line. Earlier releases omit and ignore it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Writer { get; init; }

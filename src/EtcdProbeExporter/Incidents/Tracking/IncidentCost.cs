@@ -13,6 +13,11 @@ internal sealed record IncidentCost
     [Description("Time during which no endpoint acknowledged a write. Null if unknown, as when writes are not probed.")]
     public double? NotWritableSeconds { get; init; }
 
+    [Description("Time during which the exporter's own credentials or settings hid whether clients could write. "
+        + "Omitted if there was none, and by older releases.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double NotObservedSeconds { get; init; }
+
     [Description("Number of separate outages that make up that time. Omitted if there was none, and by older releases.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int WriteOutages { get; init; }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
@@ -41,6 +42,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         var cost = Cost with { Endpoints = UpdateEndpointCosts(state, delta, isFirst) };
         if (OwnFailures.HideWritability(state))
         {
+            cost = cost with { NotObservedSeconds = Math.Round(cost.NotObservedSeconds + delta.Elapsed.TotalSeconds, 3) };
             return new IncidentCostAccumulator(cost.WithoutZeroOutage(), LastAcknowledgedAt: null) { HiddenUntil = state.TakenAt };
         }
 
@@ -128,7 +130,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
     private (double? Seconds, DateTimeOffset? LastAcknowledgedAt) GetNotWritableTime(ClusterState state, TimeSpan elapsed)
     {
         var probes = state.Probes;
-        if (probes.IsWritable is not { } writable || UnseenCluster.IsUnseen(state))
+        if (GetWritability(state) is not { } writable || UnseenCluster.IsUnseen(state))
         {
             return (Cost.NotWritableSeconds, null);
         }
@@ -157,6 +159,13 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         }
 
         return (seconds + (state.TakenAt - GetOutageStart(state, puts, latest)).TotalSeconds, latest);
+    }
+
+    /// <summary>An exporter that starts during an alarm sends no put, so the probes have no result.</summary>
+    private static bool? GetWritability(ClusterState state)
+    {
+        var isBlockedByAlarm = state.Probes.WriteMode != WriteMode.None && state.Endpoints.Any(endpoint => endpoint.Traits.HasAlarm);
+        return state.Probes.IsWritable is null && isBlockedByAlarm ? false : state.Probes.IsWritable;
     }
 
     private DateTimeOffset GetOutageStart(ClusterState state, List<OperationSnapshot> puts, DateTimeOffset acknowledgedAt)

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Tracking;
 
 namespace EtcdProbeExporter.Reports.Json;
@@ -11,6 +12,14 @@ internal sealed record IncidentsDocument
 {
     [Description("Incidents in the order in which they began. An open incident has no end time.")]
     public required IReadOnlyList<Incident> Incidents { get; init; }
+
+    [Description("For each cluster, the period for which all incidents are retained. Omitted by older releases.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Coverage>? Coverage { get; init; }
+
+    [Description("Each cluster's totals for the selected period. Only the report subcommand has them.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AvailabilitySummary>? Summary { get; init; }
 }
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]

@@ -266,7 +266,7 @@ internal static class IncidentReportFormatter
     }
 
     /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML, links or images.</summary>
-    private static string EscapeMarkdown(string text) => text
+    public static string EscapeMarkdown(string text) => text
         .Replace("\n", " ", StringComparison.Ordinal)
         .Replace("\\", "\\\\", StringComparison.Ordinal)
         .Replace("](", "]\\(", StringComparison.Ordinal)

@@ -1,0 +1,59 @@
+using System.ComponentModel;
+using System.Text.Json.Serialization;
+using EtcdProbeExporter.Incidents.Timeline;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>Served by <c>/api/v1/incidents</c>, so that a reader can tell a period without incidents from one without data.</summary>
+[Description("The period for which all incidents of a cluster are retained.")]
+internal sealed record Coverage
+{
+    public const int MaxGaps = 100;
+
+    [Description("Name of the cluster.")]
+    public required string Cluster { get; init; }
+
+    [Description("Start of the period (RFC 3339). Earlier incidents may be missing.")]
+    public required DateTimeOffset Since { get; init; }
+
+    [Description("When the cluster was last monitored (RFC 3339). Null if it is being monitored.")]
+    public DateTimeOffset? Until { get; init; }
+
+    [Description("Times when the exporter was stopped or paused, oldest first.")]
+    public IReadOnlyList<CoverageGap> Gaps { get => field ?? []; init; }
+
+    [Description("True if the exporter sends no writes to the cluster. Otherwise absent, and always absent for a journal.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WritesDisabled { get; init; }
+
+    /// <summary>Returns the coverage without the time before the given one.</summary>
+    public Coverage DropBefore(DateTimeOffset at) =>
+        at > Since ? this with { Since = at, Gaps = [.. Gaps.Where(gap => gap.Until > at)] } : this;
+
+    /// <summary>Adds the gap that an event reports, if any.</summary>
+    public Coverage Add(TimelineEvent timelineEvent) =>
+        timelineEvent.NothingKnownSince is { } since ? AddGap(since, timelineEvent.At) : this;
+
+    /// <summary>Adds the part of a gap that follows the others. If there are too many, the period begins after the oldest one.</summary>
+    public Coverage AddGap(DateTimeOffset since, DateTimeOffset until)
+    {
+        var earliest = Gaps.Count > 0 ? Gaps[^1].Until : Since;
+        if (until <= earliest)
+        {
+            return this;
+        }
+
+        var kept = Gaps.Count < MaxGaps ? this : DropBefore(Gaps[0].Until);
+        return kept with { Gaps = [.. kept.Gaps, new CoverageGap { Since = since > earliest ? since : earliest, Until = until }] };
+    }
+}
+
+[Description("A time in which the exporter did not observe whether a cluster accepted writes.")]
+internal sealed record CoverageGap
+{
+    [Description("Start of the gap (RFC 3339).")]
+    public required DateTimeOffset Since { get; init; }
+
+    [Description("End of the gap (RFC 3339).")]
+    public required DateTimeOffset Until { get; init; }
+}

@@ -1,0 +1,114 @@
+using System.ComponentModel;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Incidents.Tracking;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>Adds up the incidents of one cluster. The property names are public, because <c>report -o json</c> prints them.</summary>
+[Description("A cluster's incidents and its time without writes in a period.")]
+internal sealed record AvailabilitySummary
+{
+    [Description("Name of the cluster.")]
+    public required string Cluster { get; init; }
+
+    [Description("Start of the period (RFC 3339): --since, or else the start of the cluster's coverage. Null if neither is known.")]
+    public required DateTimeOffset? Since { get; init; }
+
+    [Description("End of the period (RFC 3339).")]
+    public required DateTimeOffset Until { get; init; }
+
+    [Description("Whether all incidents of the period are retained. If not, there may have been more, and the totals are null.")]
+    public bool Complete { get; init; }
+
+    [Description("Number of retained incidents that overlap the period.")]
+    public required int Incidents { get; init; }
+
+    [Description("Time during which the cluster accepted no writes. Null if the period is incomplete, or none of it was observed.")]
+    public double? NotWritableSeconds { get; init; }
+
+    [Description("True if not_writable_seconds is an upper bound, because an outage may lie in the part of its incident "
+        + "that is outside the period. The availability is then a lower bound.")]
+    public bool NotWritableIsUpperBound { get; init; }
+
+    [Description("Time during which the exporter was stopped or paused, or could not test writes. Null if the period is incomplete.")]
+    public double? NotObservedSeconds { get; init; }
+
+    [Description("Share of the observed time in which the cluster accepted writes, from 0 to 1. Null if not_writable_seconds is.")]
+    public double? Availability { get; init; }
+
+    /// <summary>The start of the cluster's coverage, or null if it is unknown.</summary>
+    internal DateTimeOffset? RetainedSince { get; init; }
+
+    /// <summary>Returns the summary of each cluster that has an incident or a coverage, ordered by name.</summary>
+    /// <param name="since">The start of the period, or null for the start of each cluster's coverage.</param>
+    public static IReadOnlyList<AvailabilitySummary> Create(
+        IReadOnlyList<Incident> incidents, IReadOnlyList<Coverage> coverage, DateTimeOffset? since, DateTimeOffset until)
+    {
+        var incidentsByCluster = incidents.ToLookup(incident => incident.Cluster);
+        var clusters = coverage.Select(c => c.Cluster).Union(incidentsByCluster.Select(group => group.Key)).Order(StringComparer.Ordinal);
+        return [.. clusters.Select(Summarize)];
+
+        AvailabilitySummary Summarize(string cluster)
+        {
+            var covered = coverage.FirstOrDefault(c => c.Cluster == cluster);
+            var start = since ?? (covered?.Since <= until ? covered.Since : null);
+            var selected = incidentsByCluster[cluster].Where(new ReportPeriod(start, Until: null).Overlaps).ToList();
+            var summary = new AvailabilitySummary
+            {
+                Cluster = cluster,
+                Since = start,
+                Until = until,
+                Incidents = selected.Count,
+                RetainedSince = covered?.Since,
+            };
+            return covered is not null && start >= covered.Since ? summary.AddTotals(selected, covered) : summary;
+        }
+    }
+
+    private AvailabilitySummary AddTotals(List<Incident> incidents, Coverage coverage)
+    {
+        var length = GetOverlap(Since!.Value, Until);
+        var gaps = coverage.Gaps.Sum(gap => GetOverlap(gap.Since, gap.Until)) + GetOverlap(coverage.Until ?? Until, Until);
+        var hidden = incidents.Sum(incident => GetMaxInPeriod(incident, GetHiddenSeconds(incident.Cost, incident.DurationSeconds)));
+        var notObserved = coverage.WritesDisabled ? length : Math.Min(length, gaps + hidden);
+        var summary = this with { Complete = true, NotObservedSeconds = Math.Round(notObserved, 3) };
+        var max = incidents.Sum(incident => GetMaxInPeriod(incident, incident.Cost.NotWritableSeconds ?? 0));
+        var min = incidents.Sum(incident => GetMinInPeriod(incident, incident.Cost.NotWritableSeconds ?? 0));
+        var observed = length - notObserved;
+        if (observed <= 0)
+        {
+            return summary;
+        }
+
+        return summary with
+        {
+            NotWritableSeconds = Math.Round(max, 3),
+            NotWritableIsUpperBound = max - min >= 1,
+            Availability = Math.Max(0, 1 - max / observed),
+        };
+    }
+
+    /// <summary>An incident without either figure does not show whether writes worked at any time.</summary>
+    private static double GetHiddenSeconds(IncidentCost cost, double incidentSeconds) =>
+        cost is { NotWritableSeconds: null, NotObservedSeconds: 0 } ? incidentSeconds : cost.NotObservedSeconds;
+
+    /// <summary>An incident records how long its outages lasted, but not when. Returns as much as fits into the period.</summary>
+    private double GetMaxInPeriod(Incident incident, double seconds) => Math.Min(seconds, GetOverlap(incident.Began, GetEnd(incident)));
+
+    private double GetMinInPeriod(Incident incident, double seconds)
+    {
+        var end = GetEnd(incident);
+        var outside = (end - incident.Began).TotalSeconds - GetOverlap(incident.Began, end);
+        return Math.Max(0, seconds - outside);
+    }
+
+    private static DateTimeOffset GetEnd(Incident incident) => incident.Ended ?? incident.Began + incident.Duration;
+
+    /// <summary>Returns how many seconds between the two times lie in the period.</summary>
+    private double GetOverlap(DateTimeOffset from, DateTimeOffset to)
+    {
+        var start = from > Since ? from : Since!.Value;
+        var end = to < Until ? to : Until;
+        return Math.Max(0, (end - start).TotalSeconds);
+    }
+}

@@ -1,0 +1,71 @@
+using System.Globalization;
+using System.Text;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
+
+namespace EtcdProbeExporter.Reports.Text;
+
+/// <summary>Formats the totals with which a report ends.</summary>
+internal static class AvailabilityFormatter
+{
+    private const string Unknown = "unknown";
+
+    private static readonly string[] Columns = ["cluster", "since", "incidents", "without writes", "not observed", "availability"];
+
+    public static string FormatText(IReadOnlyList<AvailabilitySummary> summaries, int width)
+    {
+        if (summaries.Count == 0)
+        {
+            return "";
+        }
+
+        var text = new StringBuilder($"\n{GetTitle(summaries)}:\n");
+        var rows = summaries.Select(summary => GetCells(summary).Select(cell => new TableCell(cell)).ToList()).ToList();
+        TextTableWriter.Write(text, [.. Columns.Select(c => c.ToUpperInvariant())], rows, (width, int.MaxValue), (cell, _, _) => cell);
+        return text.AppendJoin("", GetNotes(summaries).Select(note => TextWrapper.Wrap(note, 0, "  ", width))).ToString();
+    }
+
+    public static string FormatMarkdown(IReadOnlyList<AvailabilitySummary> summaries)
+    {
+        if (summaries.Count == 0)
+        {
+            return "";
+        }
+
+        var text = new StringBuilder($"\n## {GetTitle(summaries)}\n\n");
+        foreach (var cells in summaries.Select(GetCells).Prepend([.. Columns.Select(_ => "---")]).Prepend(Columns))
+        {
+            text.Append("| ").AppendJoin(" | ", cells.Select(IncidentReportFormatter.EscapeMarkdown)).Append(" |\n");
+        }
+
+        return text.AppendJoin("", GetNotes(summaries).Select(note => $"\n{IncidentReportFormatter.EscapeMarkdown(note)}\n")).ToString();
+    }
+
+    private static string GetTitle(IReadOnlyList<AvailabilitySummary> summaries) =>
+        $"Availability until {DisplayFormat.FormatTimestamp(summaries[0].Until)}";
+
+    private static string[] GetCells(AvailabilitySummary summary) =>
+    [
+        summary.Cluster,
+        summary.Since?.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture) ?? Unknown,
+        summary.Complete ? $"{summary.Incidents}" : $"{summary.Incidents} retained",
+        FormatSeconds(summary.NotWritableSeconds, summary.NotWritableIsUpperBound ? "at most " : ""),
+        FormatSeconds(summary.NotObservedSeconds, ""),
+        FormatShare(summary.Availability, summary.NotWritableIsUpperBound ? "at least " : ""),
+    ];
+
+    private static string FormatSeconds(double? seconds, string prefix) =>
+        seconds is { } known ? prefix + DisplayFormat.FormatDuration(TimeSpan.FromSeconds(known)) : Unknown;
+
+    /// <summary>Rounds down, so that a period with an outage never shows 100%.</summary>
+    private static string FormatShare(double? share, string prefix) => share is { } known
+        ? string.Create(CultureInfo.InvariantCulture, $"{prefix}{Math.Round((decimal)known * 100, 3, MidpointRounding.ToZero):0.###}%")
+        : Unknown;
+
+    private static IEnumerable<string> GetNotes(IReadOnlyList<AvailabilitySummary> summaries) =>
+        from summary in summaries
+        where !summary.Complete
+        select summary.RetainedSince is { } since
+            ? $"{summary.Cluster}: no total, because incidents are retained only since {DisplayFormat.FormatTimestamp(since)}."
+            : $"{summary.Cluster}: no total, because the exporter does not report since when it retains incidents.";
+}
