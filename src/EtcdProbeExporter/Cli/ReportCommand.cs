@@ -1,7 +1,6 @@
 using System.Text.Json;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Parsing;
@@ -92,7 +91,8 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
         {
             var incidents = found.Where(i => cluster is null || i.Cluster == cluster).Where(period.Overlaps).ToList();
             var coverage = covered.Where(c => cluster is null || c.Cluster == cluster).ToList();
-            var summary = AvailabilitySummary.Create(incidents, coverage, period.Since, period.GetEnd(observedAt, now));
+            var end = period.GetEnd(observedAt, context.Environment.Time.GetUtcNow());
+            var summary = AvailabilitySummary.Create(incidents, coverage, period.Since, end);
             var width = context.Environment.OutputWidth;
             return context.WriteResult(format switch
             {

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Tracking;
 
 namespace EtcdProbeExporter.Reports;

@@ -43,11 +43,11 @@ public sealed class AvailabilityTests(ITestOutputHelper output)
             ("""etcd_probe_cluster_attempts_total{etcd_cluster="alarm",operation="put"}""", "0x39 stale"),
             ("""etcd_probe_member_alarm{etcd_cluster="read-only",alarm="NOSPACE"}""", "1x9 stale"),
         ];
-        var countQuery = Query.Replace("avg_over_time", "count_over_time");
+        var query = Query.Replace("[30d:", "[1d:"); // promtool's tests load at most 10,000 samples.
         return PromQlCheck.RunAsync("1m", series, [
-            new("availability", $"round(100 * {Query})", "29d", Expect(75, 100, 75, 50, 75)),
-            new("observed minutes", countQuery, "29d", Expect(40, 40, 40, 20, 40)),
-            new("next month", Query, "31d"),
+            new("availability", $"round(100 * {query})", "23h", Expect(75, 100, 75, 50, 75)),
+            new("observed minutes", query.Replace("avg_over_time", "count_over_time"), "23h", Expect(40, 40, 40, 20, 40)),
+            new("next period", query, "25h"),
         ]);
 
         static string Writable(string cluster, string instance) =>
@@ -81,7 +81,8 @@ public sealed class AvailabilityTests(ITestOutputHelper output)
         using var http = new HttpClient { BaseAddress = new Uri($"http://{member.Endpoint}"), Timeout = Condition.Deadline };
         using var everySecond = new PeriodicTimer(TimeSpan.FromSeconds(1));
         var began = DateTimeOffset.UtcNow;
-        var failed = 0;
+        var acknowledgedAt = began;
+        var downSeconds = 0.0;
 
         await WriteAsync(3);
         await member.KillAsync();
@@ -104,12 +105,13 @@ public sealed class AvailabilityTests(ITestOutputHelper output)
         var range = $"[{(int)(ended - began).TotalSeconds}s:1s]";
         var queried = (await prometheus.QueryAsync(Query.Replace("[30d:1m]", range))).Single();
         var summary = await SummarizeAsync(exporter, "--since", $"{began:O}", "--until", $"{ended:O}");
-        var measured = 1 - failed / (hiddenSince - began).TotalSeconds;
-        output.WriteLine($"client: {measured} ({failed} failed); query: {queried}; report: {summary}");
-        failed.Should().BeGreaterThan(2 * PhaseWrites);
+        var measured = 1 - downSeconds / (hiddenSince - began).TotalSeconds;
+        output.WriteLine($"client: {measured} ({downSeconds} s); query: {queried}; report: {summary}");
+        downSeconds.Should().BeGreaterThan(2 * PhaseWrites);
         queried.Should().BeApproximately(measured, 0.12);
+        (await prometheus.QueryAsync(Query)).Should().ContainSingle("the query also runs with its own range and step");
         summary.Availability.Should().BeApproximately(measured, 0.12);
-        summary.NotWritableSeconds.Should().BeApproximately(failed, 8);
+        summary.NotWritableSeconds.Should().BeApproximately(downSeconds, 8);
         summary.NotObservedSeconds.Should().BeApproximately((ended - hiddenSince).TotalSeconds, 8);
         (await SummarizeAsync(exporter, "--since", "1d")).Complete.Should().BeFalse();
         (await SummarizeAsync(late)).NotWritableSeconds.Should().BeGreaterThan(2, "this exporter started during the alarm");
@@ -123,7 +125,14 @@ public sealed class AvailabilityTests(ITestOutputHelper output)
             for (var i = 0; i < count; i++)
             {
                 await everySecond.WaitForNextTickAsync();
-                failed += await PostAsRootAsync("kv/put", new { key = "a2V5", value = "" }) ? 0 : 1;
+                if (await PostAsRootAsync("kv/put", new { key = "a2V5", value = "" }))
+                {
+                    // A write that blocks while the member starts also leaves the client without writes.
+                    var now = DateTimeOffset.UtcNow;
+                    var gap = (now - acknowledgedAt).TotalSeconds;
+                    downSeconds += gap > 3 ? gap - 1 : 0;
+                    acknowledgedAt = now;
+                }
             }
         }
 

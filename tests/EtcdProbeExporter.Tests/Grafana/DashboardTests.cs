@@ -151,7 +151,8 @@ public sealed class DashboardTests
             foreach (var counter in Regex.Matches(expression, @"\b(\w+_total)\b").Select(m => m.Groups[1])
                 .Where(g => !GaugesWithTotalSuffix.Contains(g.Value)))
             {
-                expression[..counter.Index].Should().MatchRegex(@"(rate|increase)\($", panel);
+                // The right side of "and" only has to exist, so its value is not used.
+                expression[..counter.Index].Should().MatchRegex(@"((rate|increase)\(|and on \(etcd_cluster\) )$", panel);
             }
         }
     }

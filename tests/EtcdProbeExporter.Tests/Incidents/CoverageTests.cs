@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Reports;

@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Incidents.Tracking;
+
 namespace EtcdProbeExporter.Incidents.Journal;
 
 /// <summary>Finds the period that a journal covers for each cluster, one line at a time. This class is not thread-safe.</summary>

@@ -2,7 +2,6 @@ using System.ComponentModel;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Tracking;
 
 namespace EtcdProbeExporter.Reports.Json;

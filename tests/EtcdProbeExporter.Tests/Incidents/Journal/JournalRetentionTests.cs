@@ -30,7 +30,7 @@ public sealed class JournalRetentionTests : IDisposable
             (await RunAsync(clusters, 64 << 20)).Should().HaveCount(167 * Incident.MaxRetained);
         }
 
-        new FileInfo(JournalPath).Length.Should().BeInRange(size, size + 2000, "only the exporter's own events were added");
+        new FileInfo(JournalPath).Length.Should().BeInRange(size, size + 9000, "only events and lists of clusters were added");
     }
 
     /// <summary>The incidents need more room than one of the two files has.</summary>

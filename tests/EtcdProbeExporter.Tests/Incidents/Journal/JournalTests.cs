@@ -348,10 +348,10 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public async Task Backlog_is_reported_until_writes_resume()
     {
-        var (journal, _) = Open(JournalPath, 400);
+        var (journal, _) = Open(JournalPath, 600); // A file holds the list of clusters and one event.
         journal!.Add(CreateLine("first"));
         await Condition.EventuallyAsync(
-            () => System.IO.File.Exists(JournalPath) && new FileInfo(JournalPath).Length > 0, "the first line is written");
+            () => RotatingFile.ReadLines(JournalPath).Count() == 2 && journal.PendingLines == 0, "the first event is written");
         journal.Backlog.Should().BeNull();
         Directory.CreateDirectory(RotatingFile.GetRotatedPath(JournalPath) + "/blocker");
 

@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Incidents.Timeline;
 
-namespace EtcdProbeExporter.Incidents;
+namespace EtcdProbeExporter.Incidents.Tracking;
 
 /// <summary>Served by <c>/api/v1/incidents</c>, so that a reader can tell a period without incidents from one without data.</summary>
 [Description("The period for which all incidents of a cluster are retained.")]
