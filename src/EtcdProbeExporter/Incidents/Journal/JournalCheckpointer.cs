@@ -25,6 +25,7 @@ internal sealed class JournalCheckpointer(
 
     private readonly LatestIncidents _incidents = new(JournalContent.RestoredIncidents);
     private Queue<(JournalLine Line, double MaxShare)>? _copies; // Null unless a checkpoint is due.
+    private JournalLine? _clusterList; // Dated like this exporter's latest line.
     private (long Current, long Rotated) _lengths = file.GetLengths(); // After this exporter's latest write.
 
     /// <summary>Remembers the incidents of other exporters and of earlier processes.</summary>
@@ -44,6 +45,11 @@ internal sealed class JournalCheckpointer(
     public byte[] Serialize(JournalLine line)
     {
         var own = line with { Writer = writer.Id };
+        if ((line.Clusters ?? _clusterList?.Clusters) is { } clusters)
+        {
+            _clusterList = new JournalLine { At = line.At, Clusters = clusters, Writer = writer.Id };
+        }
+
         if (line.Incident is not null)
         {
             _incidents.Add(own);
@@ -83,7 +89,8 @@ internal sealed class JournalCheckpointer(
 
     /// <summary>
     /// Returns the missing incidents: the latest of each cluster, then the second latest, and so on. This exporter's open incidents are
-    /// always copied, because only a copy has their timeline. A rotation adds the other incidents after those.
+    /// always copied, because only a copy has their timeline. A rotation adds the other incidents after those. The list of the exporter's
+    /// clusters comes first, so that each file has one.
     /// </summary>
     private Queue<(JournalLine, double)> SelectCopies(JournalContent remaining, bool isRotation)
     {
@@ -91,8 +98,9 @@ internal sealed class JournalCheckpointer(
         _incidents.Remove(line => writer.Owns(line) && !isProbed(line.Incident!.Cluster));
         var stored = remaining.Incidents.ToDictionary(incident => incident.Id);
         var isMissing = _incidents.RankByRecency().ToLookup(IsMissing);
+        var required = _clusterList is null ? isMissing[true] : isMissing[true].Prepend(_clusterList);
         var spare = isRotation ? isMissing[false] : [];
-        return new([.. isMissing[true].Select(line => (line, MaxCopiedShare)), .. spare.Select(line => (line, MaxSpareShare))]);
+        return new([.. required.Select(line => (line, MaxCopiedShare)), .. spare.Select(line => (line, MaxSpareShare))]);
 
         bool IsMissing(JournalLine line) => stored.GetValueOrDefault(line.Incident!.Id) switch
         {
