@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # The build stage runs on the builder's own architecture and cross-compiles. The final stage has no RUN, so no emulator is needed.
 # The -aot image includes the toolchain for its own architecture, and eng/publish.sh installs the one for another.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0-noble-aot AS build
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0-resolute-aot AS build
 ARG TARGETARCH
 WORKDIR /source
 # Copy the project files first so that source changes do not invalidate the layer with the NuGet packages.
@@ -19,7 +19,7 @@ RUN SourceRevisionId="$REVISION" eng/publish.sh /app "$TARGETARCH"
 
 # The chiseled image has no .NET runtime, shell or package manager. APP_UID is its non-root user.
 # Without --platform, podman 4.3 would keep the platform of the previous stage.
-FROM --platform=$TARGETPLATFORM mcr.microsoft.com/dotnet/runtime-deps:10.0-noble-chiseled
+FROM --platform=$TARGETPLATFORM mcr.microsoft.com/dotnet/runtime-deps:11.0-resolute-chiseled
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title=etcd-probe-exporter \
       org.opencontainers.image.description="Prometheus exporter that probes etcd with writes and reads" \

@@ -11,9 +11,6 @@ updates:
       # Version 8 and later have a commercial license.
       - dependency-name: FluentAssertions
         versions: [">= 8.0.0"]
-      # Version 11 depends on the .NET 11 Microsoft.Extensions packages.
-      - dependency-name: dotnet-etcd
-        versions: [">= 11.0.0"]
 
   - package-ecosystem: docker
     directory: /

@@ -52,7 +52,7 @@ fi
 exporters+=("$work/now/etcd-probe-exporter")
 dotnet build tests/EtcdProbeExporter.Benchmarks -c Release -v quiet -p:RunAnalyzers=false
 dotnet build-server shutdown >/dev/null 2>&1 || true
-benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net10.0/EtcdProbeExporter.Benchmarks.dll
+benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net11.0/EtcdProbeExporter.Benchmarks.dll
 
 log_step "microbenchmarks"
 (cd "$work" && dotnet "$benchmarks" parts --filter "*" --inProcess --join | sed -n '/^| /p')

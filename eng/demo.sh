@@ -69,7 +69,7 @@ read -ra exporter <<<"${EXPORTER_PROGRAM:-}" # The tests pass the command line o
 if [ ${#exporter[@]} = 0 ]; then
   log_step "building the exporter, which takes about a minute the first time"
   with_progress building dotnet build src/EtcdProbeExporter -c Release -v quiet -p:RunAnalyzers=false --disable-build-servers
-  exporter=(dotnet "$root/src/EtcdProbeExporter/bin/Release/net10.0/etcd-probe-exporter.dll")
+  exporter=(dotnet "$root/src/EtcdProbeExporter/bin/Release/net11.0/etcd-probe-exporter.dll")
 fi
 
 create_data_directory

@@ -25,7 +25,7 @@ done
 [ $# -gt 0 ] || { sed -n '2,10s/^# //p' "$0" >&2; exit 2; }
 
 require_dotnet
-runner=$root/tests/EtcdProbeExporter.FaultInjection/bin/Release/net10.0/EtcdProbeExporter.FaultInjection.dll
+runner=$root/tests/EtcdProbeExporter.FaultInjection/bin/Release/net11.0/EtcdProbeExporter.FaultInjection.dll
 if [ -z "${FAULT_INJECTION_SKIP_BUILD:-}" ]; then
   "$root/eng/tools/install-test-tools.sh" 3.4 3.5-root >&2
   install_packages faketime:faketime >&2 || warn "the fault that steps the clock will be skipped"

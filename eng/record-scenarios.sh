@@ -12,7 +12,7 @@ require_dotnet
 cd "$root"
 log_step "building"
 dotnet build tests/EtcdProbeExporter.FaultInjection -c Release -v quiet
-runner=tests/EtcdProbeExporter.FaultInjection/bin/Release/net10.0/EtcdProbeExporter.FaultInjection.dll
+runner=tests/EtcdProbeExporter.FaultInjection/bin/Release/net11.0/EtcdProbeExporter.FaultInjection.dll
 [ "${1:-}" != --replay ] || exec dotnet "$runner" record "$@"
 
 eng/tools/install-test-tools.sh 3.4 3.5-root

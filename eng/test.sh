@@ -68,7 +68,7 @@ run() {
   shift 3
   step "testing $name"
   touch "$results/$name.started"
-  nice -n "${niceness:-0}" dotnet test "tests/$project/bin/Release/net10.0/$project.dll" --filter "$filter" --results-directory "$results" \
+  nice -n "${niceness:-0}" dotnet test "tests/$project/bin/Release/net11.0/$project.dll" --filter "$filter" --results-directory "$results" \
     --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=${verbosity:-normal}" \
     --blame-hang-timeout "${hang_timeout:-5m}" --blame-hang-dump-type none "$@"
 }

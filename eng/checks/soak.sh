@@ -14,4 +14,4 @@ require_dotnet
 cd "$root"
 log_step "building"
 dotnet build tests/EtcdProbeExporter.FaultInjection -c Release -v quiet
-exec dotnet tests/EtcdProbeExporter.FaultInjection/bin/Release/net10.0/EtcdProbeExporter.FaultInjection.dll soak "$@"
+exec dotnet tests/EtcdProbeExporter.FaultInjection/bin/Release/net11.0/EtcdProbeExporter.FaultInjection.dll soak "$@"

@@ -16,5 +16,5 @@ install_packages faketime:faketime
 project=EtcdProbeExporter.IntegrationTests
 log_step "building"
 dotnet build "tests/$project" -c Release -v quiet -p:RunAnalyzers=false
-dotnet test "tests/$project/bin/Release/net10.0/$project.dll" --filter "FullyQualifiedName~$project.Runbooks.${1:-}" \
+dotnet test "tests/$project/bin/Release/net11.0/$project.dll" --filter "FullyQualifiedName~$project.Runbooks.${1:-}" \
   --logger 'console;verbosity=normal' --blame-hang-timeout 5m --blame-hang-dump-type none -- RunConfiguration.TreatNoTestsAsError=true

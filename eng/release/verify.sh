@@ -47,7 +47,7 @@ run_rule_variants() {
   progress=$out/rule_variants-$(hash_files "${rule_inputs[@]}").progress
   touch "$progress"
   exclusions=$(sed -nE 's/[()]/\\&/g; s/^  Passed (.+) \[.+\]$/\&DisplayName!=\1/p' "$progress" | tr -d '\n')
-  TEST_ALL=true RULE_TEST_VARIANTS=all dotnet test "tests/$project/bin/Release/net10.0/$project.dll" --filter "Variants=yes$exclusions" \
+  TEST_ALL=true RULE_TEST_VARIANTS=all dotnet test "tests/$project/bin/Release/net11.0/$project.dll" --filter "Variants=yes$exclusions" \
     --logger 'console;verbosity=normal' -- RunConfiguration.TreatNoTestsAsError=true | tee -a "$progress"
   rm "$progress"
 }
@@ -96,7 +96,7 @@ run_probe_cost() { eng/measure-probe-cost.sh "$binary" --probe.interval=15s; }
 
 run_readiness_checks() {
   local project=EtcdProbeExporter.IntegrationTests
-  EXPORTER_PROGRAM=$binary MEASURE=1 dotnet test "tests/$project/bin/Release/net10.0/$project.dll" --filter Probe_load_on_a_slow_disk \
+  EXPORTER_PROGRAM=$binary MEASURE=1 dotnet test "tests/$project/bin/Release/net11.0/$project.dll" --filter Probe_load_on_a_slow_disk \
     --logger 'console;verbosity=detailed' -- RunConfiguration.TreatNoTestsAsError=true
 }
 

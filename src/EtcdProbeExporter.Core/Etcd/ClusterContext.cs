@@ -26,7 +26,7 @@ internal sealed record ClusterContext
     public FleetLimits Limits { get; init; } = new();
 
     /// <summary>Resolves host names to IP addresses.</summary>
-    public HostResolver Resolver { get; init; } = DnsResolver.Default.ResolveAsync;
+    public HostResolver Resolver { get; init; } = SystemResolver.Default.ResolveAsync;
 
     /// <summary>Creates the logger of each component; see <see cref="LogCategories"/>.</summary>
     public required ILoggerFactory LoggerFactory { get; init; }

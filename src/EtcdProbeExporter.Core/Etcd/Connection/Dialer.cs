@@ -29,7 +29,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         _currentAttempt?.RunningPhase is { } phase and not ConnectPhase.Tls ? CreatePhaseFailure(phase, cause: null) : null;
 
     /// <summary>Resolves host names to IP addresses.</summary>
-    public HostResolver Resolver { get; set; } = DnsResolver.Default.ResolveAsync;
+    public HostResolver Resolver { get; set; } = SystemResolver.Default.ResolveAsync;
 
     /// <summary>The Unix socket to connect to instead of the host and port, or null to use TCP.</summary>
     public UnixSocketAddress? UnixSocket { get; set; }

@@ -49,7 +49,7 @@ internal static class HttpClientFactory
         var port = context.DnsEndPoint.Port;
         var addresses = IPAddress.TryParse(host, out var literal)
             ? [literal]
-            : await DnsResolver.Default.ResolveAsync(host, cancellationToken);
+            : await SystemResolver.Default.ResolveAsync(host, cancellationToken);
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {

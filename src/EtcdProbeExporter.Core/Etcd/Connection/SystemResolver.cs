@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// costs a third more CPU. Concurrent requests for the same name share one lookup.
 /// </summary>
 /// <param name="resolve">Returns the addresses of a host name, or throws if it has none.</param>
-internal sealed class DnsResolver(Func<string, IPAddress[]> resolve) : IDisposable
+internal sealed class SystemResolver(Func<string, IPAddress[]> resolve) : IDisposable
 {
     /// <summary>The maximum number of lookup threads. Additional lookups are queued.</summary>
     public const int MaxConcurrency = 32;
@@ -19,7 +19,7 @@ internal sealed class DnsResolver(Func<string, IPAddress[]> resolve) : IDisposab
     private readonly ConcurrentDictionary<string, Lazy<Task<IPAddress[]>>> _pending = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The resolver that uses the system's hosts file and DNS servers.</summary>
-    public static DnsResolver Default { get; } = new(Dns.GetHostAddresses);
+    public static SystemResolver Default { get; } = new(Dns.GetHostAddresses);
 
     /// <exception cref="System.Net.Sockets.SocketException">The host has no address.</exception>
     /// <exception cref="OperationCanceledException">The caller canceled. The lookup continues in the background.</exception>
