@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
@@ -6,7 +7,7 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Incidents.Timeline;
 
 /// <summary>
-/// Recognizes failed probes that are no outage of etcd: the exporter withheld the request, or its credentials or settings are wrong.
+/// Recognizes failed probes that are no outage of etcd: the exporter skipped the request, or its credentials or settings are wrong.
 /// </summary>
 internal static class OwnFailures
 {
@@ -15,9 +16,20 @@ internal static class OwnFailures
         result is { Failure: FailureReason.ClusterMismatch or FailureReason.Internal }
             or { IsExporterSpecific: true, Problem: not ConnectionProblem.HostNotFound };
 
+    /// <summary>Also recognizes failures that need the endpoint's history, such as a closed connection that is due to the scheme.</summary>
+    public static bool IsOwn(ProbeResult? result, EndpointHealth endpoint) =>
+        IsOwn(result) || (result is { Succeeded: false } failure && MisconfigurationFinding.IsOwnFailure(failure, endpoint.Probes));
+
+    /// <summary>Returns whether the cluster probe's last result is such a failure.</summary>
+    public static bool IsOwn(ClusterState state, ProbeOperation operation)
+    {
+        var result = state.Probes.GetLastResult(operation);
+        return IsOwn(result) || (state.Endpoints.Count > 0 && state.Endpoints.All(endpoint => IsOwn(result, endpoint)));
+    }
+
     /// <summary>Returns whether such failures leave it unknown if clients can write. An alarm shows that they cannot.</summary>
     public static bool HideWritability(ClusterState state) =>
         state.Probes.IsWritable != true
-        && IsOwn(state.Probes.GetLastResult(ProbeOperation.Put))
+        && IsOwn(state, ProbeOperation.Put)
         && !state.Endpoints.Any(endpoint => endpoint.Traits.HasAlarm);
 }

@@ -108,8 +108,8 @@ internal static class FaultFactory
 
     /// <summary>Such a finding says that the cluster fails requests, which the probe has not shown.</summary>
     private static bool IsOwnClusterFailure(Finding finding, ClusterState state) =>
-        (finding.Cause == ClusterCauses.WritesFailing && OwnFailures.IsOwn(state.Probes.GetLastResult(ProbeOperation.Put)))
-        || (finding.Cause == ClusterCauses.ReadsFailing && OwnFailures.IsOwn(state.Probes.GetLastResult(ProbeOperation.Get)));
+        (finding.Cause == ClusterCauses.WritesFailing && OwnFailures.IsOwn(state, ProbeOperation.Put))
+        || (finding.Cause == ClusterCauses.ReadsFailing && OwnFailures.IsOwn(state, ProbeOperation.Get));
 
     /// <summary>
     /// A violation or a rollback is a fault only in the evaluation that detects it, so it keeps no incident open. The diagnosis reports it

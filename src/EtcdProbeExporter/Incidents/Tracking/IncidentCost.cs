@@ -7,18 +7,18 @@ namespace EtcdProbeExporter.Incidents.Tracking;
 internal sealed record IncidentCost
 {
     [Description("Number of failed probe writes, from both the endpoint probes and the cluster probe. "
-        + "It excludes writes that the exporter withheld, or that failed because of its own credentials or settings.")]
+        + "It excludes writes that the exporter skipped, or that failed because of its own credentials or settings.")]
     public long WritesFailed { get; init; }
 
     [Description("Time during which no endpoint acknowledged a write. Null if unknown, as when writes are not probed.")]
     public double? NotWritableSeconds { get; init; }
 
     [Description("Time during which the exporter's own credentials or settings hid whether clients could write. "
-        + "Omitted if there was none, and by older releases.")]
+        + "Omitted if there was none, or if it was not recorded.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double NotObservedSeconds { get; init; }
 
-    [Description("Number of separate outages that make up that time. Omitted if there was none, and by older releases.")]
+    [Description("Number of separate outages that make up that time. Omitted if there was none, or if it was not recorded.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int WriteOutages { get; init; }
 

@@ -101,7 +101,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
     }
 
     private static bool FailsWrites(EndpointHealth endpoint) => endpoint.Traits.HasAlarm
-        || (endpoint.Traits.FailsWrites && !OwnFailures.IsOwn(endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last));
+        || (endpoint.Traits.FailsWrites && !OwnFailures.IsOwn(endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last, endpoint));
 
     /// <summary>A request can span two outages of a flapping endpoint. The time until the first one ended is already counted.</summary>
     private static DateTimeOffset GetFailingSince(EndpointHealth endpoint, ClusterState state, EvaluationDelta delta) => delta.EarlierEvents

@@ -79,7 +79,7 @@ internal static class MisconfigurationFinding
 
     // DNS failures do not count, because a headless Service has no records while its pods are down. If an address used to work and now has
     // another scheme, protocol or certificate, or rejects the exporter's, the server may have changed for all of its clients.
-    private static bool IsOwnFailure(ProbeResult failure, EndpointSnapshot endpoint) => failure.Problem switch
+    public static bool IsOwnFailure(ProbeResult failure, EndpointSnapshot endpoint) => failure.Problem switch
     {
         ConnectionProblem.ClientCertificateExpired => true,
         ConnectionProblem.TlsRequired or ConnectionProblem.PlaintextRequired or ConnectionProblem.NotEtcd
