@@ -47,7 +47,7 @@ internal static class MetricLineReader
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            var error = (e.InnerException ?? e).Message; // This may contain text from the server.
+            var error = e.GetBaseException().Message; // This may contain text from the server.
             return (null, new(requestedAt, error[..Math.Min(error.Length, MaxErrorLength)]));
         }
     }

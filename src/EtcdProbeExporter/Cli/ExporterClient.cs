@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
-using System.Security.Authentication;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -72,10 +71,10 @@ internal static class ExporterClient
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            var cause = e.InnerException as AuthenticationException ?? e;
+            var cause = TlsAlert.FindMessage(e) ?? e.Message;
             var isUnreachable = e is TaskCanceledException
                 or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError };
-            return (null, $"request to {url} failed: {cause.Message}", isUnreachable ? CallOutcome.NoResponse : CallOutcome.ProtocolError);
+            return (null, $"request to {url} failed: {cause}", isUnreachable ? CallOutcome.NoResponse : CallOutcome.ProtocolError);
         }
     }
 

@@ -63,7 +63,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            var message = (e.InnerException ?? e).Message; // May contain untrusted text from the peer.
+            var message = e.GetBaseException().Message; // May contain untrusted text from the peer.
             await FailAsync(
                 context,
                 StatusCodes.Status502BadGateway,

@@ -68,6 +68,20 @@ public sealed class ServiceDiscoveryTests
             .Contain($"failed to fetch metrics from {etcd.Members[0].Endpoint}: Connection refused");
     }
 
+    [EtcdFact]
+    public async Task Metrics_request_for_an_untrusted_member_returns_502_with_the_reason()
+    {
+        using var authority = new TestCertificates();
+        var server = authority.Sign("server");
+        await using var etcd = await EtcdCluster.StartAsync(1, ["--cert-file", server.CertFile, "--key-file", server.KeyFile], "https");
+        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", $"https://{etcd.Endpoints}", "--probe.interval", "1s"]);
+
+        using var response = await exporter.GetAsync($"/etcd/metrics?cluster=default&endpoint={etcd.Endpoints}");
+
+        ((int)response.StatusCode).Should().Be(502);
+        (await response.Content.ReadAsStringAsync()).Should().Contain("signed by unknown authority");
+    }
+
     [ToolFact("promtool")]
     public async Task Example_Prometheus_config_passes_promtool_check() => await RunningProcess.RunAsync(
         "promtool", ["check", "config", "--syntax-only", Path.Combine(Repository.Root, "deploy/prometheus/prometheus.yml")]);

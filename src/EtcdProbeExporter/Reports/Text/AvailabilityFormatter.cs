@@ -58,9 +58,17 @@ internal static class AvailabilityFormatter
         seconds is { } known ? prefix + DisplayFormat.FormatDuration(TimeSpan.FromSeconds(known)) : Unknown;
 
     /// <summary>Rounds down, so that a period with an outage never shows 100%.</summary>
-    private static string FormatShare(double? share, string prefix) => share is { } known
-        ? string.Create(CultureInfo.InvariantCulture, $"{prefix}{Math.Round((decimal)known * 100, 3, MidpointRounding.ToZero):0.###}%")
-        : Unknown;
+    private static string FormatShare(double? share, string prefix)
+    {
+        if (share is not { } known)
+        {
+            return Unknown;
+        }
+
+        // The conversion keeps the binary rounding error, so 0.999 would otherwise become 99.899%.
+        var percent = Math.Round((decimal)known * 100, 12);
+        return string.Create(CultureInfo.InvariantCulture, $"{prefix}{Math.Round(percent, 3, MidpointRounding.ToZero):0.###}%");
+    }
 
     private static IEnumerable<string> GetNotes(IReadOnlyList<AvailabilitySummary> summaries) =>
         from summary in summaries
