@@ -81,6 +81,7 @@ public sealed class LogMessageTests
             "302: where what times type error",
             "401: error",
             "402: lost",
+            "403: error",
             "411: folder error path",
             "412: folder path",
         ];
