@@ -16,7 +16,7 @@ internal static class Dashboards
 
     public static IReadOnlyList<Dashboard> All { get; } =
         [.. Directory.GetFiles(DirectoryPath, "*.json").Order(StringComparer.Ordinal).Select(f =>
-            new Dashboard(Path.GetFileName(f), JsonDocument.Parse(File.ReadAllText(f)).RootElement))];
+            new Dashboard(Path.GetFileName(f), JsonElement.Parse(File.ReadAllText(f))))];
 
     /// <summary>Makes every variable of a query a regular expression, so that a test can substitute a wildcard.</summary>
     public static string UseRegexMatchers(string query) => query.Replace(OneClusterMatcher, AnyClusterMatcher, StringComparison.Ordinal);

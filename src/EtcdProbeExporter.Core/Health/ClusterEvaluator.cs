@@ -57,7 +57,9 @@ internal sealed class ClusterEvaluator
         return History.Update(this, _endpointHealth, probes, now) ?? EvaluateOnStandby(probes, now);
     }
 
-    /// <summary>Discovery and sampling need a state during the first probe round, whose partial results must not enter the history.</summary>
+    /// <summary>
+    /// Discovery and sampling need a state during the first probe round, whose partial results must not enter the history.
+    /// </summary>
     private ClusterState EvaluateOnStandby(ClusterSnapshot probes, Instant now)
     {
         _standbyHistory ??= new ClusterHistory(History.Identity);

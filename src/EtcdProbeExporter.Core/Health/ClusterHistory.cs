@@ -86,7 +86,9 @@ internal sealed class ClusterHistory(ClusterIdentity identity)
         }
     }
 
-    /// <summary>Adds an evaluation, and returns the resulting state. Returns null and changes nothing unless the caller is the owner.</summary>
+    /// <summary>
+    /// Adds an evaluation, and returns the resulting state. Returns null and changes nothing unless the caller is the owner.
+    /// </summary>
     public ClusterState? Update(ClusterEvaluator caller, IReadOnlyList<EndpointHealth> endpoints, ClusterSnapshot probes, Instant now)
     {
         lock (_updateLock)

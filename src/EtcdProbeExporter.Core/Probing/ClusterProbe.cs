@@ -198,7 +198,9 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     {
         var useNewConnection = endpoint.Kind == EndpointKind.Gateway;
         var call = CreateCall<EndpointContext>(target =>
-            useNewConnection ? SendOnNewConnectionAsync(target, timeout, cancellationToken) : SendAsync(target, timeout, cancellationToken));
+            useNewConnection
+                ? SendOnNewConnectionAsync(target, timeout, cancellationToken)
+                : SendAsync(target, timeout, cancellationToken));
         return (await call.RunAsync(Enumerable.Repeat(endpoint, FanOut), hedgeDelay: TimeSpan.Zero, cancellationToken))?.Result
             ?? SelectMostInformativeFailure(call.Failures);
     }

@@ -33,13 +33,13 @@ internal static class CommandLine
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            await environment.Error.WriteAsync(parsed.Subcommand is RunCommand ? "" : "interrupted\n");
+            await environment.Error.WriteAsync(parsed.Subcommand is RunCommand ? "" : "interrupted\n", CancellationToken.None);
             return parsed.Subcommand is RunCommand ? ExitCode.Success : ExitCode.Failure;
         }
         catch (Exception exception)
         {
             // An unhandled exception would abort the process with exit code 134 (SIGABRT) instead of the documented code.
-            await environment.Error.WriteLineAsync($"crashed: {exception}");
+            await environment.Error.WriteLineAsync($"crashed: {exception}", CancellationToken.None);
             return ExitCode.Failure;
         }
     }

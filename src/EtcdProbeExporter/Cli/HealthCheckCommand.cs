@@ -50,7 +50,7 @@ internal sealed class HealthCheckCommand() : CliCommand("healthcheck")
             return ExitCode.Success;
         }
 
-        await context.Environment.Error.WriteLineAsync(error);
+        await context.Environment.Error.WriteLineAsync(error, CancellationToken.None);
         return ExitCode.Failure;
     }
 

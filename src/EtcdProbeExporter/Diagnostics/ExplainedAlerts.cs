@@ -70,7 +70,8 @@ internal static class ExplainedAlerts
             return root.Endpoint is null || problem.Endpoint is null || root.Endpoint == problem.Endpoint;
         }
 
-        if (root.IsDegradation && diagnosis.ProblemStep is { KeepsMemberStopped: false } && Ranking.MakesQuorumWait(problem, root, diagnosis.State))
+        if (root.IsDegradation && diagnosis.ProblemStep is { KeepsMemberStopped: false }
+            && Ranking.MakesQuorumWait(problem, root, diagnosis.State))
         {
             return true;
         }

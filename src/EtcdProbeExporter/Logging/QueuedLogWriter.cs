@@ -61,7 +61,7 @@ internal sealed class QueuedLogWriter : TextWriter
             _lines.CompleteAdding();
         }
 
-        await Task.WhenAny(_writerTask, Task.Delay(FlushTimeout, _time));
+        await _writerTask.WaitAsync(FlushTimeout, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await base.DisposeAsync();
     }
 

@@ -95,7 +95,8 @@ internal sealed class ScenarioRun : IAsyncDisposable
     private static async Task WriteUntilAsync(string endpoint, Task end)
     {
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
-        while (await Task.WhenAny(end, Task.Delay(TimeSpan.FromSeconds(2))) != end)
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(2));
+        while (await Task.WhenAny(end, timer.WaitForNextTickAsync().AsTask()) != end)
         {
             try
             {

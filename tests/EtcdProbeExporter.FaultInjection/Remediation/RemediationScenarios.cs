@@ -166,9 +166,10 @@ internal static class RemediationScenarios
                     crashedSixTimes.SetResult();
                 }
 
-                await Task.WhenAny(repaired.Task, Task.Delay(TimeSpan.FromSeconds(4)));
+                await repaired.Task.WaitAsync(TimeSpan.FromSeconds(4)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 member.Start();
-                await Task.WhenAny(repaired.Task, Task.Delay(TimeSpan.FromSeconds(4 + (3 * context.Random.NextDouble()))));
+                await repaired.Task.WaitAsync(TimeSpan.FromSeconds(4 + (3 * context.Random.NextDouble())))
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         });
         var repair = context.AddCondition(new FaultCondition(FaultLocation.CrashLoop, member, () => Task.CompletedTask, () =>

@@ -195,7 +195,7 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
         }
         else if (!fault.Fault.HasLongInjection)
         {
-            await Task.WhenAny(injection, Task.Delay(MaxInjectionWait));
+            await injection.WaitAsync(MaxInjectionWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -198,7 +198,8 @@ public sealed class StartStepTests
         return FindStep(status, member)!;
     }
 
-    private static async Task<string> CheckAsync(EtcdCluster etcd, EtcdMember member) => FindStep(await CheckAsync(etcd.Endpoints), member)!;
+    private static async Task<string> CheckAsync(EtcdCluster etcd, EtcdMember member) =>
+        FindStep(await CheckAsync(etcd.Endpoints), member)!;
 
     private static async Task<JsonNode> CheckAsync(string endpoints, params string[] arguments)
     {

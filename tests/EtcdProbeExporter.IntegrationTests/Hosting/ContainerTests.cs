@@ -54,7 +54,7 @@ public sealed class ContainerTests
 
         Task<Scrape> WaitForStatesAsync(string[] states, string description) => Condition.EventuallyAsync(
             () => ScrapeAsync(exporter, http),
-            s => s.Series.Any() && members.Zip(states).All(p => s.State(p.First) == p.Second),
+            s => s.Series.Count > 0 && members.Zip(states).All(p => s.State(p.First) == p.Second),
             TimeSpan.FromSeconds(60),
             $"{description}\n{exporter.Errors}");
     }
@@ -80,7 +80,7 @@ public sealed class ContainerTests
                 using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
                 await Condition.EventuallyAsync(
                     () => ScrapeAsync(run, http),
-                    s => s.Series.Any() && s.State(etcd.Members[0]) == "healthy" && s.State(etcd.Members[1]) == "unresponsive",
+                    s => s.Series.Count > 0 && s.State(etcd.Members[0]) == "healthy" && s.State(etcd.Members[1]) == "unresponsive",
                     TimeSpan.FromSeconds(60),
                     "the frozen member is unresponsive");
                 (await container.RunAsync(["healthcheck", "--web.listen-address", FormatListenAddress(port)], GetTracePath("healthcheck")))

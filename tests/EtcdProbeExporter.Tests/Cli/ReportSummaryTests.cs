@@ -9,7 +9,6 @@ using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Json;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
-using Microsoft.Extensions.Time.Testing;
 
 namespace EtcdProbeExporter.Tests.Cli;
 

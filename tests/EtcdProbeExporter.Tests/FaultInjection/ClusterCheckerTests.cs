@@ -24,7 +24,9 @@ public sealed class ClusterCheckerTests
         Dictionary<string, double> violations = violation.Length > 0 ? new() { [violation] = count } : [];
         var scrapes = new[] { CreateScrape(20, "healthy") with { SplitBrainStates = [splitBrainState], Violations = violations } };
 
-        new ClusterChecker(CreateTrialData(_faultLog, scrapes, [])).Check().Any().Should().Be(!isCorrect);
+        var misses = new ClusterChecker(CreateTrialData(_faultLog, scrapes, [])).Check();
+
+        (misses.Count == 0).Should().Be(isCorrect);
     }
 
     /// <summary>

@@ -73,7 +73,7 @@ public sealed class DashboardRunbookLinkTests
     {
         var generated = ShippedFiles.Generate(RuleValuesLoader.Load(settings, null, null, new()))
             .Single(f => f.Path == $"dashboards/{file}");
-        return new(file, JsonDocument.Parse(generated.Content).RootElement);
+        return new(file, JsonElement.Parse(generated.Content));
     }
 
     private static string GetIndexLink(Dashboards.Dashboard dashboard) =>

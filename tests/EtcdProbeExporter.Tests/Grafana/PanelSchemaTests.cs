@@ -11,8 +11,8 @@ public sealed class PanelSchemaTests
     /// <summary>Grafana 12.0 wraps a table's text only with this option. The schema's release has <c>custom/wrapText</c> instead.</summary>
     private const string Grafana12WrapText = "custom/cellOptions/wrapText";
 
-    private static readonly JsonElement Schema = JsonDocument.Parse(
-        File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Grafana/panel-schema.json"))).RootElement;
+    private static readonly JsonElement Schema = JsonElement.Parse(
+        File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Grafana/panel-schema.json")));
 
     public static TheoryData<string> Files { get; } = [.. Dashboards.All.Select(d => d.File)];
 
@@ -42,7 +42,7 @@ public sealed class PanelSchemaTests
     [InlineData("""{"colorMode":"red"}""", "/colorMode=red")]
     [InlineData("""{"reduceOptions":{"calcs":[1]}}""", "/reduceOptions/calcs/0=1")]
     public void Validation_reports_exactly_the_unknown_properties_and_values(string options, string unknown) =>
-        string.Join(' ', FindUnknown(JsonDocument.Parse(options).RootElement, Schema.GetProperty("stat").GetProperty("options"), ""))
+        string.Join(' ', FindUnknown(JsonElement.Parse(options), Schema.GetProperty("stat").GetProperty("options"), ""))
             .Should().Be(unknown);
 
     private static IEnumerable<string> FindUnknown(JsonElement value, JsonElement schema, string path) => (

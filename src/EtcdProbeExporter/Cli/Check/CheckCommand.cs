@@ -39,7 +39,7 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
 
             if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputExplicit: true, Output: CheckOutput.Table })
             {
-                await environment.Error.WriteAsync(FormatWriteNotice(loaded.Configuration.Clusters));
+                await environment.Error.WriteAsync(FormatWriteNotice(loaded.Configuration.Clusters), CancellationToken.None);
             }
 
             var exitCode = await context.Check(

@@ -41,7 +41,7 @@ internal static class CheckRunner
             var (credentials, error) = ClusterCredentials.Load(cluster, NullLogger.Instance);
             if (credentials is null)
             {
-                await environment.Error.WriteLineAsync($"error: cluster {cluster.Name}: {error}");
+                await environment.Error.WriteLineAsync($"error: cluster {cluster.Name}: {error}", CancellationToken.None);
                 return ExitCode.Usage;
             }
 
@@ -61,7 +61,7 @@ internal static class CheckRunner
         var checks = await probing;
         foreach (var hashError in checks.Select(check => check.HashError).OfType<string>())
         {
-            await environment.Error.WriteLineAsync($"error: {hashError}");
+            await environment.Error.WriteLineAsync($"error: {hashError}", CancellationToken.None);
         }
 
         ClusterReport[] reports = [.. checks.Zip(configuration.Clusters, (check, cluster) => CreateReport(check.State, cluster))];
@@ -72,7 +72,8 @@ internal static class CheckRunner
                 .Where(item => item.Reason is not null).ToList();
             foreach (var (name, reason) in upgradeErrors)
             {
-                await environment.Error.WriteLineAsync($"error: {CheckSettings.UpgradeTo.Flag} {release}: cluster {name}: {reason}");
+                await environment.Error.WriteLineAsync(
+                    $"error: {CheckSettings.UpgradeTo.Flag} {release}: cluster {name}: {reason}", CancellationToken.None);
             }
 
             if (upgradeErrors.Count > 0)
@@ -91,21 +92,21 @@ internal static class CheckRunner
         if (configuration.Check.Output == CheckOutput.Json)
         {
             var exporter = remoteStatus is null ? null : configuration.Check.Exporter;
-            await environment.Output.WriteAsync($"{new StatusDocument(reports, FindIncident, exporter)}\n");
+            await environment.Output.WriteAsync($"{new StatusDocument(reports, FindIncident, exporter)}\n", CancellationToken.None);
         }
         else
         {
             var tables = reports.Zip(configuration.Clusters, (report, cluster) =>
                 StatusTextFormatter.Format(
                     report, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(report), cluster));
-            await environment.Output.WriteAsync(string.Join('\n', tables));
+            await environment.Output.WriteAsync(string.Join('\n', tables), CancellationToken.None);
         }
 
         var toleranceErrors = reports.Select(report => GetToleranceError(report, configuration.Check.MinFailureTolerance))
             .OfType<string>().ToList();
         foreach (var toleranceError in toleranceErrors)
         {
-            await environment.Error.WriteLineAsync($"error: {toleranceError}");
+            await environment.Error.WriteLineAsync($"error: {toleranceError}", CancellationToken.None);
         }
 
         var hasErrors = toleranceErrors.Count > 0 || checks.Any(check => check.HashError is not null);
@@ -187,7 +188,7 @@ internal static class CheckRunner
             exporter, client, "api/v1/status", StatusJsonContext.Default.RemoteStatus, ExporterTimeout, cancellationToken);
         if (error is not null)
         {
-            await environment.Error.WriteLineAsync($"warning: {error}");
+            await environment.Error.WriteLineAsync($"warning: {error}", CancellationToken.None);
         }
 
         return remoteStatus;

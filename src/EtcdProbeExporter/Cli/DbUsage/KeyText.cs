@@ -19,7 +19,7 @@ internal static class KeyText
         {
             if (Rune.DecodeFromUtf8(rest, out var rune, out var length) == OperationStatus.Done && IsPrintable(rune))
             {
-                text.Append(rune.ToString());
+                text.Append(rune);
                 rest = rest[length..];
                 continue;
             }

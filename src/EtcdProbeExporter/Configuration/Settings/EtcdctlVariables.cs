@@ -42,7 +42,8 @@ internal static class EtcdctlVariables
 
     /// <param name="ignoresToken">Whether the configuration file overrides a token, because it names a user or several clusters.</param>
     public static void Validate(
-        IEnumerable<string> names, Func<string, string?> getVariable, RawSettings commandLine, bool ignoresToken, ConfigurationErrors errors)
+        IEnumerable<string> names, Func<string, string?> getVariable, RawSettings commandLine, bool ignoresToken,
+        ConfigurationErrors errors)
     {
         var unsupported = names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Except(SupportedVariables);
         foreach (var name in unsupported.Where(name => getVariable(name) is { Length: > 0 }).Order(StringComparer.Ordinal))

@@ -131,7 +131,7 @@ internal sealed partial class JournalFile : IAsyncDisposable
         do
         {
             processed = Interlocked.Read(ref _processedLines);
-            await Task.WhenAny(_writerTask, Task.Delay(FlushProgressTimeout, _time));
+            await _writerTask.WaitAsync(FlushProgressTimeout, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         while (!_writerTask.IsCompleted && Interlocked.Read(ref _processedLines) > processed);
     }

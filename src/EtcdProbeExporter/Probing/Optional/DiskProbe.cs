@@ -54,8 +54,9 @@ internal sealed partial class DiskProbe(
     {
         await _stopping.CancelAsync();
         await _loopTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The loop ends only by cancellation.
-        await Task.WhenAny(_writeTask, Task.Delay(ShutdownTimeout, time));
-        await Task.WhenAny(BlockingCall.Start(() => _file?.Dispose()), Task.Delay(ShutdownTimeout, time));
+        await _writeTask.WaitAsync(ShutdownTimeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await BlockingCall.Start(() => _file?.Dispose()).WaitAsync(ShutdownTimeout, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stopping.Dispose();
     }
 
