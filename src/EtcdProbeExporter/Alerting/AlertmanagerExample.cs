@@ -22,7 +22,7 @@ internal static partial class AlertmanagerExample
 
     private static string FormatSeverityMatcher(string severity, RuleValues values)
     {
-        var words = values.All.Select(variant => variant.GetText($"severity.{severity}")).Distinct().ToList();
+        var words = SeverityWords.Find(values, severity);
         return words is [var word] ? $"severity = {word}" : $"severity =~ \"{string.Join('|', words)}\"";
     }
 

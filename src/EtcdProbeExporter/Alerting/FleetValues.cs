@@ -60,10 +60,12 @@ internal static class FleetValues
         {
             errors.AddWarning(new SettingOrigin("--config.file"),
                 "the clusters' values differ, so the alerts about the exporter, clusters that the file does not name, and targets "
-                    + $"without etcd_cluster get {string.Join(", ", differences)}");
+                    + $"without etcd_cluster get {string.Join(", ", differences)}; --set changes these defaults");
         }
 
-        return new RuleValues(texts) { ResolvedNumbers = numbers, Clusters = clusters };
+        var combined = new RuleValues(texts) { ResolvedNumbers = numbers, Clusters = clusters };
+        SeverityWords.Validate(combined, errors);
+        return combined;
     }
 
     private static RuleSetting CreateLabelSetting(string key) => RuleSettings.Get(RuleValues.CustomLabelKey) with { Key = key };

@@ -128,7 +128,7 @@ public sealed class FleetRulesTests
         values.Labels.Should().Equal(("env", "prod"));
         values.GetThresholds().Except(RuleValues.DefaultThresholds).Select(pair => (pair.Key, pair.Value)).Should()
             .Equal(("EtcdWalFsyncSlow.page", 2.0));
-        (await RunAsync(A, B)).Error.Should().Match("warning: *targets without etcd_cluster get election_timeout=1s, *labels.team=\"\"\n")
+        (await RunAsync(A, B)).Error.Should().Match("warning: *targets without etcd_cluster get election_timeout=1s, *labels.team=\"\"; *")
             .And.NotContain("EtcdWalFsyncSlow.page").And.NotContain("labels.env");
     }
 
@@ -139,6 +139,27 @@ public sealed class FleetRulesTests
 
         ShippedFiles.Generate(values).Single(file => file.Path == "alertmanager.yml").Content.Should().NotContain("team = ")
             .And.Contain("matchers: ['env = \"prod\"', alertname =~ \"Etcd.+\", severity =~ \"critical|page\"]");
+    }
+
+    [Theory]
+    [InlineData("severity.critical: warning")]
+    [InlineData("severity.info: warning")]
+    [InlineData("severity.warning: critical")]
+    public void Cluster_that_uses_the_word_of_another_severity_changes_no_route(string setting)
+    {
+        FindRoutes(Load(TwoClusters, a: setting)).Should().Be(FindRoutes(Load(TwoClusters, a: "")));
+
+        static string FindRoutes(RuleValues values) =>
+            ShippedFiles.Generate(values).Single(file => file.Path == "alertmanager.yml").Content;
+    }
+
+    [Fact]
+    public async Task Word_that_two_clusters_use_for_different_severities_is_rejected()
+    {
+        var cli = await RunAsync(a: "severity.critical: p2", b: "severity.warning: p2");
+
+        cli.ExitCode.Should().Be(2);
+        cli.Error.Should().Contain("severity.critical: \"p2\" is also a cluster's severity.warning");
     }
 
     [Theory]
