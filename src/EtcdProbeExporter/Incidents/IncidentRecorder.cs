@@ -54,9 +54,10 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
     private DateTimeOffset? _exporterDownSince;
     private DateTimeOffset? _observedSince;
     private Coverage? _coverage;
-    private bool _areWritesDisabled;
 
     public string Cluster => cluster;
+
+    public bool AreWritesProbed { get; private set; } = true;
 
     /// <summary>Completes once the history of earlier processes is restored. Evaluations wait until then.</summary>
     public Task Restoring { get; set; } = Task.CompletedTask;
@@ -79,20 +80,14 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
     /// <summary>The start of the period that <see cref="Events"/> covers. Once that list is full, earlier events are dropped.</summary>
     public DateTimeOffset? ObservedSince => _events.Count < MaxEvents ? _observedSince : _events[0].At;
 
-    /// <summary>The period that <see cref="Incidents"/> covers, or null if nothing is recorded yet.</summary>
+    /// <summary>The period that <see cref="Incidents"/> covers, or null if writes were never probed.</summary>
     public Coverage? Coverage
     {
         get
         {
             lock (_lock)
             {
-                if (_coverage is null)
-                {
-                    return null;
-                }
-
-                var coverage = _coverage with { Until = _exporterDownSince, WritesDisabled = _areWritesDisabled };
-                return _closedIncidents.Count < Incident.MaxRetained ? coverage : coverage.DropBefore(_closedIncidents[0].Began);
+                return _closedIncidents.Count < Incident.MaxRetained ? _coverage : _coverage?.DropBefore(_closedIncidents[0].Began);
             }
         }
     }
@@ -120,13 +115,13 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 
             _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
             _previous = null;
-            _areWritesDisabled = probe.Write == WriteMode.None;
+            AreWritesProbed = probe.Write != WriteMode.None;
         }
     }
 
     /// <summary>Restores the history that an earlier process wrote. Call this before an evaluation is recorded.</summary>
     /// <param name="firstSeen">The start of the period that the journal covers. If null, the time of the first event is used.</param>
-    /// <param name="coverage">The period that the incidents cover, or null if the journal has no line of this cluster.</param>
+    /// <param name="coverage">The period that the incidents cover, or null if the journal does not list this cluster.</param>
     public void Restore(
         IReadOnlyList<TimelineEvent> events,
         IReadOnlyList<Incident> incidents,
@@ -276,9 +271,15 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
 
     private void UpdateCoverage(ClusterState state, List<TimelineEvent> events)
     {
+        if (!AreWritesProbed)
+        {
+            _coverage = _coverage?.Suspend(state.TakenAt);
+            return;
+        }
+
         // An incident that is open at the first evaluation began with an earlier probe.
         _coverage ??= new Coverage { Cluster = cluster, Since = _tracker.Incident?.Began ?? state.TakenAt };
-        _coverage = events.Aggregate(_coverage, (coverage, timelineEvent) => coverage.Add(timelineEvent));
+        _coverage = events.Aggregate(_coverage.Resume(state.TakenAt), (coverage, timelineEvent) => coverage.Add(timelineEvent));
     }
 
     private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, Instant now)

@@ -63,6 +63,7 @@ internal sealed class IncidentStore(TimeProvider time, JournalFile? journal = nu
     /// </summary>
     public void RetainClusters(IReadOnlyCollection<string> clusters)
     {
+        journal?.RecordWriteProbes([.. clusters.Where(cluster => _clusters.GetValueOrDefault(cluster)?.AreWritesProbed == true)]);
         journal?.RetainClusters(clusters);
         if (_restoring is { } restoring)
         {

@@ -69,7 +69,7 @@ internal sealed record AvailabilitySummary
         var length = GetOverlap(Since!.Value, Until);
         var gaps = coverage.Gaps.Sum(gap => GetOverlap(gap.Since, gap.Until)) + GetOverlap(coverage.Until ?? Until, Until);
         var hidden = incidents.Sum(incident => GetMaxInPeriod(incident, GetHiddenSeconds(incident.Cost, incident.DurationSeconds)));
-        var notObserved = coverage.WritesDisabled ? length : Math.Min(length, gaps + hidden);
+        var notObserved = Math.Min(length, gaps + hidden);
         var summary = this with { Complete = true, NotObservedSeconds = Math.Round(notObserved, 3) };
         var max = incidents.Sum(incident => GetMaxInPeriod(incident, incident.Cost.NotWritableSeconds ?? 0));
         var min = incidents.Sum(incident => GetMinInPeriod(incident, incident.Cost.NotWritableSeconds ?? 0));

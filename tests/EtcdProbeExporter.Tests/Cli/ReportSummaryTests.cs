@@ -42,7 +42,7 @@ public sealed class ReportSummaryTests : IDisposable
     {
         AddIncident("02-01", 600, new() { NotWritableSeconds = 500 });
         string[] march = ["--since", "2026-03-01", "--cluster", "prod"];
-        const string Note = "prod: no total, because incidents are retained only since 2026-03-20 00:00:00 UTC.\n";
+        const string Note = "prod: no total, because its record is complete only since 2026-03-20 00:00:00 UTC. Omit --since.\n";
 
         (await ReportAsync(march)).Should().EndWith($"0 retained unknown unknown unknown\n{Note}");
         (await ReportAsync([.. march, "-o", "markdown"])).Should().EndWith(Note);

@@ -1,9 +1,12 @@
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Reports;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Incidents;
 
@@ -52,8 +55,55 @@ public sealed class CoverageTests
         recorder.Configure(TestIncidentRecorder.Configuration with { Probe = new ProbeConfiguration { Write = WriteMode.None } });
         recorder.Record(TestClusters.Healthy());
 
-        AvailabilitySummary.Create([], [recorder.History.Coverage!], since: null, Start.AddHours(1)).Single()
-            .Availability.Should().BeNull();
+        recorder.History.Coverage.Should().BeNull();
+    }
+
+    [Fact]
+    public void Time_without_probe_writes_is_not_observed()
+    {
+        var recorder = new TestIncidentRecorder();
+        recorder.Record(TestClusters.Healthy(), 10);
+        recorder.Configure(TestIncidentRecorder.Configuration with { Probe = new ProbeConfiguration { Write = WriteMode.None } });
+        recorder.Record(TestClusters.Healthy(), 30);
+        recorder.Configure(TestIncidentRecorder.Configuration);
+        recorder.Record(TestClusters.Healthy(), 10);
+
+        AvailabilitySummary.Create([], [recorder.History.Coverage!], since: null, Start.AddSeconds(50)).Single()
+            .NotObservedSeconds.Should().Be(30);
+    }
+
+    [Fact]
+    public async Task Journal_covers_only_the_clusters_with_probe_writes()
+    {
+        var directory = Directory.CreateTempSubdirectory();
+        var path = Path.Combine(directory.FullName, "journal");
+        var (journal, _) = JournalFile.Open(
+            new JournalConfiguration { File = path }, new JournalWriter(1, new ShardConfiguration()),
+            TestDependencies.CreateErrorReporter(), TimeProvider.System, NullLogger.Instance);
+        await using (journal)
+        {
+            var store = new IncidentStore(TimeProvider.System, journal);
+            store.StartCluster(TestIncidentRecorder.Configuration with { Name = "written" });
+            store.StartCluster(
+                TestIncidentRecorder.Configuration with { Name = "read", Probe = new ProbeConfiguration { Write = WriteMode.None } });
+            store.RetainClusters(["written", "read"]);
+        }
+
+        var coverage = JournalContent.Parse(File.ReadLines(path)).Coverage;
+        directory.Delete(recursive: true);
+
+        coverage.Select(c => c.Cluster).Should().Equal("written");
+    }
+
+    /// <summary>Such a journal counted the exporter's own failures as outages, and has no line for a healthy cluster.</summary>
+    [Fact]
+    public void Journal_without_a_list_of_clusters_has_its_incidents_but_no_total()
+    {
+        var path = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures/journal-19dac75e.jsonl");
+        var content = JournalContent.Parse(File.ReadLines(path));
+
+        AvailabilitySummary.Create(content.Incidents, content.Coverage, since: null, DateTimeOffset.MaxValue).Single()
+            .Should().Match<AvailabilitySummary>(s => s.Incidents == 1 && !s.Complete && s.Availability == null);
     }
 
     [Fact]

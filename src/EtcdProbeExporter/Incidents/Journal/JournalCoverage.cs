@@ -2,7 +2,10 @@ using EtcdProbeExporter.Incidents.Tracking;
 
 namespace EtcdProbeExporter.Incidents.Journal;
 
-/// <summary>Finds the period that a journal covers for each cluster, one line at a time. This class is not thread-safe.</summary>
+/// <summary>
+/// Finds the period that a journal covers for each cluster, one line at a time. It begins with the first list that names the cluster.
+/// Earlier lines are copies, or do not show whether writes were probed. This class is not thread-safe.
+/// </summary>
 internal sealed class JournalCoverage
 {
     private readonly Dictionary<string, (Coverage Coverage, string Writer)> _clusters = new(StringComparer.Ordinal);
@@ -10,29 +13,19 @@ internal sealed class JournalCoverage
     /// <summary>When each writer last showed that it was probing. Its own events do not, because one of them reports its start.</summary>
     private readonly Dictionary<string, DateTimeOffset> _probingAt = new(StringComparer.Ordinal);
 
-    /// <summary>The time of the first line without an incident. Older incidents are copies, and others may be missing.</summary>
-    private DateTimeOffset? _start;
-
     public void Add(JournalLine line)
     {
+        if (line.Incident is not null || line.Event is { Cluster: null })
+        {
+            return;
+        }
+
+        if (line.Event is { Cluster: { } cluster } timelineEvent && _clusters.TryGetValue(cluster, out var known))
+        {
+            _clusters[cluster] = (known.Coverage.Add(timelineEvent), known.Writer);
+        }
+
         var writer = line.Writer ?? "";
-        if (line.Incident is { Cluster: not null } incident)
-        {
-            _clusters.TryAdd(incident.Cluster, (new Coverage { Cluster = incident.Cluster, Since = incident.Began }, writer));
-            return;
-        }
-
-        _start ??= line.At;
-        if (line.Event is { Cluster: null })
-        {
-            return;
-        }
-
-        if (line.Event is { Cluster: { } cluster } timelineEvent)
-        {
-            _clusters[cluster] = (Resume(cluster, line.At).Add(timelineEvent), writer);
-        }
-
         if (line.Clusters is { } probed)
         {
             SetClusters([.. probed.OfType<string>()], writer, line.At);
@@ -43,33 +36,19 @@ internal sealed class JournalCoverage
 
     /// <param name="lastSeenByWriter">The time of each writer's last line.</param>
     public IReadOnlyList<Coverage> ToList(IReadOnlyDictionary<string, DateTimeOffset> lastSeenByWriter) =>
-    [
-        .. from known in _clusters.Values
-           let until = known.Coverage.Until ?? lastSeenByWriter[known.Writer]
-           select known.Coverage.DropBefore(_start ?? until) with { Until = until },
-    ];
+        [.. _clusters.Values.Select(known => known.Coverage.Suspend(lastSeenByWriter[known.Writer]))];
 
     private void SetClusters(HashSet<string> probed, string writer, DateTimeOffset at)
     {
         foreach (var (cluster, known) in _clusters.Where(pair => pair.Value.Writer == writer && !probed.Contains(pair.Key)).ToList())
         {
-            _clusters[cluster] = (known.Coverage with { Until = known.Coverage.Until ?? _probingAt.GetValueOrDefault(writer, at) }, writer);
+            _clusters[cluster] = (known.Coverage.Suspend(_probingAt.GetValueOrDefault(writer, at)), writer);
         }
 
         foreach (var cluster in probed)
         {
-            _clusters[cluster] = (Resume(cluster, at), writer);
+            var coverage = _clusters.TryGetValue(cluster, out var known) ? known.Coverage : new Coverage { Cluster = cluster, Since = at };
+            _clusters[cluster] = (coverage.Resume(at), writer);
         }
-    }
-
-    /// <summary>Returns the coverage of a cluster that is monitored at the given time.</summary>
-    private Coverage Resume(string cluster, DateTimeOffset at)
-    {
-        if (!_clusters.TryGetValue(cluster, out var known))
-        {
-            return new Coverage { Cluster = cluster, Since = at };
-        }
-
-        return known.Coverage.Until is { } removedAt ? known.Coverage.AddGap(removedAt, at) with { Until = null } : known.Coverage;
     }
 }

@@ -32,6 +32,7 @@ internal sealed partial class JournalFile : IAsyncDisposable
     private readonly TaskCompletionSource _mayRead = new();
     private Task<JournalContent>? _restoring;
     private volatile IReadOnlyCollection<string>? _clusters;
+    private HashSet<string>? _clustersWithWriteProbes;
     private volatile int _unwrittenCount; // The length of the queue, for other threads.
     private volatile JournalBacklog? _backlog;
     private long _droppedLines;
@@ -105,13 +106,18 @@ internal sealed partial class JournalFile : IAsyncDisposable
     /// </summary>
     public void RetainClusters(IReadOnlyCollection<string> clusters)
     {
-        if (_clusters?.ToHashSet().SetEquals(clusters) != true)
-        {
-            Add(new JournalLine { At = _time.GetUtcNow(), Clusters = [.. clusters] });
-        }
-
         _clusters = clusters;
         _mayRead.TrySetResult();
+    }
+
+    /// <summary>Records the clusters whose writes are probed from now on, if they have changed.</summary>
+    public void RecordWriteProbes(IReadOnlyList<string> clusters)
+    {
+        if (_clustersWithWriteProbes?.SetEquals(clusters) != true)
+        {
+            _clustersWithWriteProbes = [.. clusters];
+            Add(new JournalLine { At = _time.GetUtcNow(), Clusters = clusters });
+        }
     }
 
     public void Add(JournalLine line)

@@ -29,7 +29,7 @@ internal sealed record JournalLine
     public Incident? Incident { get; init; }
 
     /// <summary>
-    /// The clusters that the writer probes from now on, because a healthy cluster has no other line. Earlier releases read a heartbeat.
+    /// The clusters whose writes the writer probes from now on, because a healthy cluster has no other line.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Clusters { get; init; }

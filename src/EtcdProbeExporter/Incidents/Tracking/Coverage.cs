@@ -1,11 +1,10 @@
 using System.ComponentModel;
-using System.Text.Json.Serialization;
 using EtcdProbeExporter.Incidents.Timeline;
 
 namespace EtcdProbeExporter.Incidents.Tracking;
 
 /// <summary>Served by <c>/api/v1/incidents</c>, so that a reader can tell a period without incidents from one without data.</summary>
-[Description("The period for which all incidents of a cluster are retained.")]
+[Description("The period in which a cluster's writes were probed, and for which all its incidents are retained.")]
 internal sealed record Coverage
 {
     public const int MaxGaps = 100;
@@ -16,23 +15,25 @@ internal sealed record Coverage
     [Description("Start of the period (RFC 3339). Earlier incidents may be missing.")]
     public required DateTimeOffset Since { get; init; }
 
-    [Description("When the cluster was last monitored (RFC 3339). Null if it is being monitored.")]
+    [Description("When writes were last probed (RFC 3339). Null if they still are.")]
     public DateTimeOffset? Until { get; init; }
 
-    [Description("Times when the exporter was stopped or paused, oldest first.")]
+    [Description("Times when the exporter was stopped or paused, or probed no writes, oldest first.")]
     public IReadOnlyList<CoverageGap> Gaps { get => field ?? []; init; }
 
-    [Description("True if the exporter sends no writes to the cluster. Otherwise absent, and always absent for a journal.")]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool WritesDisabled { get; init; }
+    /// <summary>Returns the coverage once writes are no longer probed.</summary>
+    public Coverage Suspend(DateTimeOffset at) => Until is null ? this with { Until = at } : this;
+
+    /// <summary>Returns the coverage of a cluster whose writes are probed at the given time.</summary>
+    public Coverage Resume(DateTimeOffset at) => Until is { } suspendedAt ? AddGap(suspendedAt, at) with { Until = null } : this;
 
     /// <summary>Returns the coverage without the time before the given one.</summary>
     public Coverage DropBefore(DateTimeOffset at) =>
         at > Since ? this with { Since = at, Gaps = [.. Gaps.Where(gap => gap.Until > at)] } : this;
 
-    /// <summary>Adds the gap that an event reports, if any.</summary>
+    /// <summary>Adds the gap that an event reports, unless the coverage is suspended anyway.</summary>
     public Coverage Add(TimelineEvent timelineEvent) =>
-        timelineEvent.NothingKnownSince is { } since ? AddGap(since, timelineEvent.At) : this;
+        Until is null && timelineEvent.NothingKnownSince is { } since ? AddGap(since, timelineEvent.At) : this;
 
     /// <summary>Adds the part of a gap that follows the others. If there are too many, the period begins after the oldest one.</summary>
     public Coverage AddGap(DateTimeOffset since, DateTimeOffset until)

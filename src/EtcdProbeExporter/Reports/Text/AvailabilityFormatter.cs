@@ -74,6 +74,7 @@ internal static class AvailabilityFormatter
         from summary in summaries
         where !summary.Complete
         select summary.RetainedSince is { } since
-            ? $"{summary.Cluster}: no total, because incidents are retained only since {DisplayFormat.FormatTimestamp(since)}."
-            : $"{summary.Cluster}: no total, because the exporter does not report since when it retains incidents.";
+            ? $"{summary.Cluster}: no total, because its record is complete only since {DisplayFormat.FormatTimestamp(since)}. "
+                + "Omit --since."
+            : $"{summary.Cluster}: no total, because there is no record of when its writes were probed.";
 }
