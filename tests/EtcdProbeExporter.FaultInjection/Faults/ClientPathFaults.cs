@@ -200,6 +200,7 @@ internal static class ClientPathFaults
                 IsStrict = true,
                 Quorum = QuorumStatus.Excluded,
                 IsResponsive = false,
+                IsBypassedByClient = true,
                 RecoveryDelay = context.Deadline,
             },
             () => oldRelay.SetModeAsync(RelayMode.Silent),

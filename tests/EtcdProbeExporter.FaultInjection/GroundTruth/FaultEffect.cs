@@ -50,6 +50,9 @@ internal sealed record FaultEffect(string FaultName, string Endpoint, IReadOnlyL
     /// <summary>Whether some client packets are dropped. One hung request then does not predict the next, on this endpoint.</summary>
     public bool DropsClientRequests { get; init; }
 
+    /// <summary>Whether the independent client bypasses the fault, so that its requests succeed while the exporter's fail.</summary>
+    public bool IsBypassedByClient { get; init; }
+
     /// <summary>Whether the endpoint points to another cluster.</summary>
     public bool PointsToOtherCluster { get; init; }
 

@@ -47,8 +47,7 @@ internal static class IncidentImpactChecker
     /// <summary>Returns the periods of more than an interval in which no member acknowledged a write of the client.</summary>
     private static List<(TimeSpan From, TimeSpan To)> FindOutages(TrialData trial)
     {
-        var writes = trial.Samples.Where(samples => !trial.NonMemberEndpoints.Contains(samples.Key))
-            .SelectMany(samples => samples.Value).Where(sample => sample.IsWrite).ToList();
+        var writes = trial.GetMemberWrites();
         var acknowledged = writes.Where(write => write.Outcome == RequestOutcome.Succeeded).Select(write => write.EndedAt)
             .Concat(writes.Select(write => write.EndedAt).OrderDescending().Take(1)) // An outage can last until the end of the trial.
             .Order().ToList();

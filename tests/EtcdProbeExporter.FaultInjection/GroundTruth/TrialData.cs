@@ -37,6 +37,22 @@ internal sealed record TrialData(FaultLog FaultLog, ExporterRecording Exporter, 
     }
 
     /// <summary>
+    /// Returns the client's writes through the members, without those that bypassed a fault. The exporter cannot tell a broken network path
+    /// to its last working member from an outage.
+    /// </summary>
+    public IReadOnlyList<ClientSample> GetMemberWrites()
+    {
+        var bypassed = FaultLog.Effects.Where(effect => effect.IsBypassedByClient).ToList();
+        return
+        [
+            .. Samples.Where(samples => !NonMemberEndpoints.Contains(samples.Key))
+                .SelectMany(samples => samples.Value)
+                .Where(sample => sample.IsWrite)
+                .Where(write => !bypassed.Exists(e => e.Endpoint == write.Endpoint && e.Overlaps(write.SentAt, write.EndedAt))),
+        ];
+    }
+
+    /// <summary>
     /// Returns the period that a scrape may reflect. This is the detection deadline before the scrape, extended by host stalls and exporter
     /// downtime.
     /// </summary>

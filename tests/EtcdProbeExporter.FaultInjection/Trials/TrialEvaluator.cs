@@ -79,8 +79,7 @@ internal sealed class TrialEvaluator(
         Faults = [.. plan.Faults.Select(f => f.Fault.Alerts)],
         AllowedPages = [.. fixture.FaultLog.AllowedPages, .. fixture.HostLag.Total >= HostLagThreshold ? AlertChecker.HostLagPages : []],
         Tickets = fixture.FaultLog.RequiredTickets,
-        OutageDuration = AlertChecker.GetLongestOutage(
-            data.Samples.Where(s => !data.NonMemberEndpoints.Contains(s.Key)).SelectMany(s => s.Value), fixture.Context.Exporter.StartedAt),
+        OutageDuration = AlertChecker.GetLongestOutage(data.GetMemberWrites(), fixture.Context.Exporter.StartedAt),
         Deadline = plan.Deadline,
         IgnoresMissingAlerts = hasSkippedFaults,
     };

@@ -102,5 +102,37 @@ public sealed class AlertCheckerTests
         AlertChecker.GetLongestOutage(other, Seconds(0)).Should().Be(Seconds(31 - 12));
     }
 
+    [Theory]
+    [InlineData(1, "EtcdClusterWritesFailing", "")]
+    [InlineData(1, "", "alerts: no page for EtcdClusterWritesFailing")]
+    [InlineData(2, "", "")]
+    [InlineData(2, "EtcdClusterWritesFailing", "alerts: page for EtcdClusterWritesFailing was not expected")]
+    public void Fault_that_the_client_bypasses_must_page_only_if_it_cuts_the_exporter_off_from_every_member(
+        int members, string pages, string expectedError)
+    {
+        var faultLog = new FaultLog(new TrialClock());
+        faultLog.Add(new FaultEffect("blackholed", FirstEndpoint, StateSets.Unresponsive)
+        {
+            IsBypassedByClient = true,
+            StartedAt = Seconds(1),
+            EndedAt = Seconds(58),
+        });
+        string[] endpoints = [FirstEndpoint, SecondEndpoint];
+        var trial = CreateTrialData(faultLog, [], []) with
+        {
+            Samples = endpoints.Take(members).ToDictionary(
+                endpoint => endpoint,
+                endpoint => (IReadOnlyList<ClientSample>)[.. Enumerable.Range(0, 120).Select(n => CreateWrite(n / 2.0, 0.01, endpoint))]),
+        };
+        var checker = new AlertChecker
+        {
+            Faults = [DownAlerts],
+            OutageDuration = AlertChecker.GetLongestOutage(trial.GetMemberWrites(), Seconds(0)),
+            Deadline = Seconds(5),
+        };
+
+        checker.Check(SplitNames(pages), ["EtcdEndpointDown"]).Should().Equal(expectedError.Length > 0 ? [expectedError] : []);
+    }
+
     private static string[] SplitNames(string names) => names.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -27,6 +27,21 @@ public sealed class IncidentImpactCheckerTests
     }
 
     [Fact]
+    public void Incident_may_report_an_outage_while_the_client_bypasses_the_fault_of_the_only_member()
+    {
+        var faultLog = new FaultLog(new TrialClock());
+        faultLog.Add(new FaultEffect("blackholed", FirstEndpoint, StateSets.Unresponsive)
+        {
+            IsBypassedByClient = true,
+            StartedAt = Seconds(20),
+            EndedAt = Seconds(40),
+        });
+        var trial = CreateTrialData(faultLog, [], CreateWrites(RequestOutcome.Succeeded, 0.01));
+
+        IncidentImpactChecker.Check(trial, [CreateIncident(21, 41, 20)]).Should().BeEmpty();
+    }
+
+    [Fact]
     public void Incidents_must_not_overlap() => IncidentImpactChecker.Check(Trial, [CreateIncident(21, 41, 20), CreateIncident(35, 50, 0)])
         .Should().ContainSingle().Which.Should().Contain("overlaps");
 
