@@ -23,7 +23,7 @@ internal static class DegradationReport
         List<string> lines =
         [
             Invariant($"**The cause and member were right in {right} of {trials.Count} trials ({100.0 * right / trials.Count:0}%)** ")
-                + $"{AccuracyReport.FormatScope(trials.Select(t => t.Revision), trials.Select(t => t.Release))}.",
+                + $"{AccuracyReport.FormatScope(trials.Select(t => (t.Seed, t.Revision)), trials.Select(t => t.Release))}.",
             Invariant($"**{routine.Count(t => !t.Score!.IsRight)} of {routine.Count} trials of routine operations raised a false alarm.**"),
             "",
             Invariant($"Trials with a step before the onset: {results.Count(r => r.Score?.HadEarlyStep == true)}. ")

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Trials;
 using static System.FormattableString;
@@ -16,8 +17,8 @@ internal static class AccuracyReport
 
     public static string ReadmePath { get; } = Path.Combine(Repository.Root, "tests", "EtcdProbeExporter.FaultInjection", "README.md");
 
-    /// <summary>Returns the figures for the manual, which omits the revisions and the table that follows the totals.</summary>
-    public static string Summarize(string figures) => Regex.Replace(figures.Split("\n\n")[0], " at revision `[^`]*`(?:, `[^`]*`)*", "");
+    /// <summary>Returns the figures for the manual, which omits the seeds and the table that follows the totals.</summary>
+    public static string Summarize(string figures) => Regex.Replace(figures.Split("\n\n")[0], @" \(\d+ at `[^)]*\)", "");
 
     /// <summary>Formats first attempts as Markdown list items. Returns an empty string if there are none.</summary>
     public static string Format(IReadOnlyList<TrialResult> trials, IReadOnlyList<RemediationResult> remediation, int inconclusive = 0)
@@ -42,7 +43,7 @@ internal static class AccuracyReport
         int Count(RemediationOutcome outcome) => trials.Count(t => t.Outcome == outcome);
         yield return Invariant(
             $"- **{trials.Count(t => t.Harms.Count > 0)} of {trials.Count:N0} remediation trials showed a harmful step**")
-            + $" {FormatScope(trials.Select(t => t.Revision), trials.SelectMany(t => t.Releases))}.";
+            + $" {FormatScope(trials.Select(t => (t.Seed, t.Revision)), trials.SelectMany(t => t.Releases))}.";
         yield return Invariant($"- {Count(RemediationOutcome.RecoveredBySteps)} recovered by following the steps, ")
             + Invariant($"{Count(RemediationOutcome.NeededNoStep)} needed no step, ")
             + Invariant($"{Count(RemediationOutcome.EndedAtReadOnlyStep)} ended at a read-only step, and ")
@@ -87,7 +88,7 @@ internal static class AccuracyReport
         var misclassified = trials.Count(t => t.Misclassifications.Count > 0);
         var percent = 100.0 * misclassified / trials.Count;
         yield return Invariant($"- **{misclassified} of {trials.Count:N0} trials ({percent:0.0}%) were misclassified** ")
-            + $"{FormatScope(trials.Select(t => t.Revision), trials.SelectMany(t => t.Releases))}.";
+            + $"{FormatScope(trials.Select(t => (t.Seed, t.Revision)), trials.SelectMany(t => t.Releases))}.";
 
         var alerting = trials.Where(t => t.HasAlerting).ToList();
         int Count(string prefix) => alerting.Count(t => t.Misclassifications.Any(m => m.StartsWith(prefix, StringComparison.Ordinal)));
@@ -102,7 +103,14 @@ internal static class AccuracyReport
     private static bool UsesDefaults(double intervalSeconds, double timeoutSeconds) =>
         intervalSeconds == TrialPlan.DefaultInterval.TotalSeconds && timeoutSeconds == TrialPlan.DefaultTimeout.TotalSeconds;
 
-    public static string FormatScope(IEnumerable<string> revisions, IEnumerable<string> releases) =>
-        $"at revision {string.Join(", ", revisions.Distinct().Select(r => $"`{r}`"))} on etcd "
-            + string.Join(", ", releases.Select(r => r.Split('-')[0]).Distinct().Order(StringComparer.Ordinal));
+    /// <summary>Names the exporter's release, the etcd releases, and each seed with the revision that it tested.</summary>
+    public static string FormatScope(IEnumerable<(int Seed, string Revision)> trials, IEnumerable<string> releases)
+    {
+        var runs = trials.Distinct().ToList();
+        var count = runs.DistinctBy(run => run.Seed).Count();
+        var noun = count == 1 ? "seed" : "seeds";
+        var seeds = string.Join(", ", runs.Select(run => Invariant($"{run.Seed} at `{run.Revision}`")));
+        var etcd = string.Join(", ", releases.Select(r => r.Split('-')[0]).Distinct().Order(StringComparer.Ordinal));
+        return Invariant($"with {BuildInformation.Current.Version} on etcd {etcd}, pooled from {count} {noun} ({seeds})");
+    }
 }

@@ -2,13 +2,17 @@ using System.Collections;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.FaultInjection.Degradation;
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Trials;
 
 namespace EtcdProbeExporter.FaultInjection.Reports;
 
-/// <summary>Stores results in one file per run, with one JSON line per trial.</summary>
+/// <summary>
+/// Stores results in one file per run, with one JSON line per trial. It reads all runs of the exporter's current version, whatever their
+/// seed and revision, so that a new run adds to the published figures and cannot replace a worse one.
+/// </summary>
 /// <param name="directory">The directory for results and evidence, or null for artifacts/fault-injection.</param>
 internal sealed class ResultStore(string? directory)
 {
@@ -28,7 +32,8 @@ internal sealed class ResultStore(string? directory)
         Path.Combine(
             DirectoryPath,
             string.Create(
-                CultureInfo.InvariantCulture, $"{kind}-{DateTime.UtcNow:yyyyMMdd-HHmmss}-seed{seed}-{Environment.ProcessId}.jsonl"));
+                CultureInfo.InvariantCulture,
+                $"{GetFilePrefix(kind)}{DateTime.UtcNow:yyyyMMdd-HHmmss}-seed{seed}-{Environment.ProcessId}.jsonl"));
 
     public static void Append<T>(string file, T result) => File.AppendAllText(file, Serialize(result) + "\n");
 
@@ -83,8 +88,10 @@ internal sealed class ResultStore(string? directory)
     private static (int, int, string) GetTrialKey(int seed, int number, IEnumerable<string> faults, IEnumerable<string> releases) =>
         (seed, number, string.Join(',', faults.Concat(releases)));
 
+    private static string GetFilePrefix(string kind) => $"{kind}-{BuildInformation.Current.Version}_";
+
     private IEnumerable<string> ReadLines(string kind) =>
-        Directory.GetFiles(DirectoryPath, $"{kind}-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines);
+        Directory.GetFiles(DirectoryPath, $"{GetFilePrefix(kind)}*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines);
 
     private static List<T> Deserialize<T>(IEnumerable<string> lines) =>
         [.. lines.Select(line => JsonSerializer.Deserialize<T>(line, JsonOptions)!)];

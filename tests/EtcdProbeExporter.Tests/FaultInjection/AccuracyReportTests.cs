@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Trials;
 using EtcdProbeExporter.FaultInjection.Reports;
@@ -8,6 +9,8 @@ namespace EtcdProbeExporter.Tests.FaultInjection;
 public sealed class AccuracyReportTests
 {
     private const string Page = $"before\n{AccuracyReport.BeginMarker}\nold\n{AccuracyReport.EndMarker}\nafter\n";
+
+    private static readonly string Version = BuildInformation.Current.Version;
 
     private static readonly DateTimeOffset Start = new(2027, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
@@ -29,6 +32,7 @@ public sealed class AccuracyReportTests
 
     private static readonly TrialResult Misclassified = Correct with
     {
+        Seed = 4,
         TrialNumber = 1,
         Releases = ["3.4", "3.5"],
         Revision = "def5678",
@@ -56,7 +60,8 @@ public sealed class AccuracyReportTests
     public void Figures_count_misclassifications_alerts_and_default_settings() =>
         AccuracyReport.Format([Correct, Correct with { TrialNumber = 2, TimeoutSeconds = 1 }, Misclassified], []).Split('\n').Should()
             .Equal(
-            "- **1 of 3 trials (33.3%) were misclassified** at revision `abc1234`, `def5678` on etcd 3.4, 3.5.",
+            $"- **1 of 3 trials (33.3%) were misclassified** with {Version} on etcd 3.4, 3.5, "
+                + "pooled from 2 seeds (3 at `abc1234`, 4 at `def5678`).",
             "- Of 1 trials with alerting, 0 sent a false page and 1 missed an expected alert.",
             "- 1 trials used the default interval and timeout, 0 of them with alerting.");
 
@@ -68,7 +73,7 @@ public sealed class AccuracyReportTests
             Recovered with { ReadOnlyStep = "look m1" }, Harmed with { HasEffectiveStep = false },
         ],
         inconclusive: 2).Split('\n').Should().Equal(
-            "- **1 of 4 remediation trials showed a harmful step** at revision `abc1234` on etcd 3.5.",
+            $"- **1 of 4 remediation trials showed a harmful step** with {Version} on etcd 3.5, pooled from 1 seed (3 at `abc1234`).",
             "- 1 recovered by following the steps, 1 needed no step, 1 ended at a read-only step, and 1 did not recover.",
             "- 1 remediation trials used the default interval and timeout.",
             "- Inconclusive trials, which are not counted above: 2.");
@@ -98,6 +103,25 @@ public sealed class AccuracyReportTests
 
             store.SaveEvidence("trial-1-2", "replay").Should().NotBe(first);
             File.ReadAllText(first).Should().Be("first");
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
+
+    [Fact]
+    public void Store_pools_all_seeds_and_revisions_of_the_current_version_and_no_other_version()
+    {
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-results-");
+        try
+        {
+            var store = new ResultStore(directory.FullName);
+            ResultStore.Append(store.CreateFilePath(Correct.Seed), Correct);
+            ResultStore.Append(store.CreateFilePath(Misclassified.Seed), Misclassified);
+            ResultStore.Append(Path.Combine(directory.FullName, "run-0.1.0_20260102-030405-seed5-1.jsonl"), Correct with { Seed = 5 });
+
+            store.ReadTrials().Select(trial => trial.Seed).Should().BeEquivalentTo([Correct.Seed, Misclassified.Seed]);
         }
         finally
         {
@@ -178,6 +202,6 @@ public sealed class AccuracyReportTests
         var figures = readme.Split($"<!-- {block}:begin -->\n")[1].Split($"\n<!-- {block}:end -->")[0];
 
         File.ReadAllText(AccuracyReport.FilePath).Should()
-            .Contain($"<!-- {block}:begin -->\n{AccuracyReport.Summarize(figures)}\n<!-- {block}:end -->").And.NotContain(" at revision ");
+            .Contain($"<!-- {block}:begin -->\n{AccuracyReport.Summarize(figures)}\n<!-- {block}:end -->").And.NotContain(" seeds (");
     }
 }
