@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 
 namespace EtcdProbeExporter.TestSupport;
@@ -35,7 +36,7 @@ internal static class TestConfigurationLoader
     /// Creates a file reader that serves the configuration file, the given files, PEM files under <c>/pki</c>, passwords under
     /// <c>/secret</c> and empty files under <c>/empty</c>.
     /// </summary>
-    public static Func<string, string> CreateFileReader(string? yaml, Dictionary<string, string>? files = null) => path =>
+    public static FileReader CreateFileReader(string? yaml, Dictionary<string, string>? files = null) => (path, _) =>
         path == Path && yaml is not null ? yaml
             : files?.GetValueOrDefault(path)
                 ?? (path.StartsWith("/pki/", StringComparison.Ordinal) ? Pem

@@ -38,6 +38,11 @@ internal static class UntrustedText
         return string.Concat(truncated.Select((c, i) => IsUnsafe(truncated, i) ? ' ' : c));
     }
 
+    /// <summary>
+    /// Returns whether a character could forge a line or start an escape sequence. YAML and some viewers break lines at U+2028 and U+2029.
+    /// </summary>
+    public static bool IsControlOrLineSeparator(char c) => char.IsControl(c) || c is '\u2028' or '\u2029';
+
     /// <summary>Formats the first line of unexpected data as printable ASCII.</summary>
     public static string FormatFirstLine(ReadOnlySpan<byte> bytes)
     {
@@ -75,6 +80,6 @@ internal static class UntrustedText
             return i == 0 || !char.IsHighSurrogate(text[i - 1]);
         }
 
-        return char.IsControl(c) || c is '\u2028' or '\u2029';
+        return IsControlOrLineSeparator(c);
     }
 }

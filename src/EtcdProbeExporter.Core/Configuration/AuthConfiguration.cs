@@ -14,6 +14,7 @@ internal sealed record AuthConfiguration
     public static (string? Password, string? Error) ParsePasswordFile(string text) => text.Trim('\r', '\n') switch
     {
         var blank when string.IsNullOrWhiteSpace(blank) => (null, "the file is empty"),
+        var binary when binary.Contains('\0') => (null, "the password contains NUL characters; save the file as UTF-8"),
         var lines when lines.AsSpan().ContainsAny('\r', '\n') =>
             (null, "the file has more than one line; it must contain only the password"),
         var password => (password, null),

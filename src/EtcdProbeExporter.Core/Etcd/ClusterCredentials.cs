@@ -1,3 +1,4 @@
+using System.Text;
 using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
@@ -75,9 +76,9 @@ internal sealed partial class ClusterCredentials
         string? error = null;
         var material = new TlsMaterial
         {
-            Ca = ReadFile("ca_file", tls.CaFile, ref error),
-            Certificate = ReadFile("cert_file", tls.CertFile, ref error),
-            Key = ReadFile("key_file", tls.KeyFile, ref error),
+            Ca = ReadPem("ca_file", tls.CaFile, ref error),
+            Certificate = ReadPem("cert_file", tls.CertFile, ref error),
+            Key = ReadPem("key_file", tls.KeyFile, ref error),
             ServerName = tls.ServerName,
             InsecureSkipVerify = tls.InsecureSkipVerify,
         };
@@ -101,12 +102,12 @@ internal sealed partial class ClusterCredentials
     private string? ReloadPassword(string path)
     {
         string? readError = null;
-        if (ReadFile("password_file", path, ref readError) is not { } file)
+        if (ReadFile("password_file", path, ref readError) is not { } text)
         {
             return readError;
         }
 
-        var (password, parseError) = AuthConfiguration.ParsePasswordFile(file.Text);
+        var (password, parseError) = AuthConfiguration.ParsePasswordFile(text);
         if (password is not null && password != _password)
         {
             _password = password;
@@ -117,12 +118,15 @@ internal sealed partial class ClusterCredentials
         return parseError is null ? null : $"password_file {path}: {parseError}";
     }
 
+    private static PemFile? ReadPem(string setting, string? path, ref string? error) =>
+        path is not null && ReadFile(setting, path, ref error, PemFile.Encoding) is { } text ? new PemFile(path, text) : null;
+
     /// <param name="error">Receives the error for the first file that cannot be read.</param>
-    private static PemFile? ReadFile(string setting, string? path, ref string? error)
+    private static string? ReadFile(string setting, string path, ref string? error, Encoding? encoding = null)
     {
         try
         {
-            return path is null ? null : new PemFile(path, RegularFile.ReadAllText(path));
+            return RegularFile.ReadAllText(path, encoding);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

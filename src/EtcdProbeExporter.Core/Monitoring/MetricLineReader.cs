@@ -6,7 +6,7 @@ using EtcdProbeExporter.MemberMetrics;
 
 namespace EtcdProbeExporter.Monitoring;
 
-/// <summary>Reads a member's metrics line by line, using a fixed-size buffer regardless of what the member sends.</summary>
+/// <summary>Reads a member's metrics line by line, with bounded memory regardless of what the member sends.</summary>
 internal static class MetricLineReader
 {
     private const int BufferSize = 64 * 1024;
@@ -57,36 +57,19 @@ internal static class MetricLineReader
     public static async Task ReadAsync(Stream body, Action<ReadOnlySpan<byte>> onLine, CancellationToken cancellationToken)
     {
         using var buffer = MemoryPool<byte>.Shared.Rent(BufferSize);
-        var buffered = 0;
+        var lines = new LineSplitter(onLine);
         var total = 0L;
         int read;
-        while ((read = await body.ReadAsync(buffer.Memory[buffered..BufferSize], cancellationToken)) > 0)
+        while ((read = await body.ReadAsync(buffer.Memory, cancellationToken)) > 0)
         {
             total += read;
-            buffered = ProcessLines(buffer.Memory.Span[..(buffered + read)], onLine);
-            if (buffered == BufferSize || total > MemberMetricsResponse.MaxBodySize)
+            lines.Append(buffer.Memory.Span[..read]);
+            if (lines.IsFull || total > MemberMetricsResponse.MaxBodySize)
             {
                 throw new IOException("the metrics response or one of its lines exceeds the size limit");
             }
         }
 
-        onLine(buffer.Memory.Span[..buffered]);
-    }
-
-    /// <summary>
-    /// Processes the complete lines and moves the remaining bytes to the start of the buffer. Returns the number of remaining bytes.
-    /// </summary>
-    private static int ProcessLines(Span<byte> buffer, Action<ReadOnlySpan<byte>> onLine)
-    {
-        var rest = buffer;
-        int end;
-        while ((end = rest.IndexOf((byte)'\n')) >= 0)
-        {
-            onLine(rest[..end]);
-            rest = rest[(end + 1)..];
-        }
-
-        rest.CopyTo(buffer);
-        return rest.Length;
+        lines.EndLine();
     }
 }

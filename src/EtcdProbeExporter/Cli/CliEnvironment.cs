@@ -1,22 +1,18 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration.Srv;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Parsing;
-using Microsoft.Win32.SafeHandles;
 
 namespace EtcdProbeExporter.Cli;
 
 /// <summary>
 /// Abstracts the process environment (standard streams, variables, files and clock), so that tests can run the CLI in-process.
 /// </summary>
-internal sealed record CliEnvironment(
-    TextWriter Output, TextWriter Error, Func<string, string?> GetVariable, Func<string, string> ReadFile)
+internal sealed record CliEnvironment(TextWriter Output, TextWriter Error, Func<string, string?> GetVariable, FileReader ReadFile)
 {
-    // These handles stay open for the lifetime of the process.
-    private static readonly List<SafeFileHandle> ReservedHandles = [];
-
     /// <summary>The clock that is shared by every component in the process.</summary>
     public TimeProvider Time { get; init; } = PreciseTimeProvider.Instance;
 
@@ -81,10 +77,9 @@ internal sealed record CliEnvironment(
     public bool OutputSupportsColor =>
         OutputIsTerminal && string.IsNullOrEmpty(GetVariable("NO_COLOR")) && GetVariable("TERM") is not (null or "dumb");
 
-    /// <summary>Creates the environment of the current process. Call this once, before any file or socket is opened.</summary>
+    /// <summary>Creates the environment of the current process.</summary>
     public static CliEnvironment FromCurrentProcess()
     {
-        ReserveStandardDescriptors();
         var hasOutput = IsInherited(descriptor: 1);
         var hasError = IsInherited(descriptor: 2);
         var output = hasOutput ? Console.OpenStandardOutput() : null;
@@ -118,32 +113,6 @@ internal sealed record CliEnvironment(
         return width is null ? int.MaxValue : Math.Clamp(width.Value, 60, 200);
     }
 
-    /// <summary>
-    /// Opens /dev/null on any of the descriptors 0 to 2 that are free. A new descriptor always gets the lowest free number (open(2)), so a
-    /// socket could otherwise receive what the runtime and the C library write to the standard streams.
-    /// </summary>
-    private static void ReserveStandardDescriptors()
-    {
-        try
-        {
-            while (ReservedHandles.Count < 3)
-            {
-                var handle = File.OpenHandle("/dev/null", FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
-                if (handle.DangerousGetHandle() > 2)
-                {
-                    handle.Dispose();
-                    return;
-                }
-
-                ReservedHandles.Add(handle);
-            }
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // Without /dev/null, the descriptors cannot be reserved.
-        }
-    }
-
     private static int GetTerminalWidth()
     {
         try
@@ -157,9 +126,19 @@ internal sealed record CliEnvironment(
         }
     }
 
-    private static bool IsInherited(int descriptor) =>
-        !Directory.Exists("/proc/self/fdinfo")
-        || (RegularFile.ReadTextOrNull($"/proc/self/fdinfo/{descriptor}") is { } info && InheritedDescriptor.IsWritable(info));
+    /// <summary>
+    /// If the parent closed a standard stream (<c>2>&amp;-</c>), the runtime reuses its number for a file or socket, which must not receive
+    /// the output. The runtime always sets FD_CLOEXEC, the only descriptor flag, and an inherited descriptor never has it (fcntl(2)).
+    /// </summary>
+    private static bool IsInherited(int descriptor)
+    {
+        const int GetFlagsCommand = 1;
+        return !OperatingSystem.IsLinux() || Fcntl(descriptor, GetFlagsCommand) == 0;
+    }
+
+    [DllImport("libc", EntryPoint = "fcntl")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Fcntl(int descriptor, int command);
 
     private static IEnumerable<IReadOnlyList<string>> ReadCommandLines() =>
         (Directory.Exists("/proc") ? Directory.EnumerateDirectories("/proc").Select(Path.GetFileName) : [])

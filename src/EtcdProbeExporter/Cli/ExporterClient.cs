@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using EtcdProbeExporter.Common.Certificates;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Etcd.Connection;
@@ -22,10 +23,9 @@ internal static class ExporterClient
     /// </summary>
     /// <param name="file">The value of <c>--http.config.file</c>, or null if it is not set.</param>
     /// <param name="etcd">The TLS settings of the selected cluster, or null if no single cluster is selected.</param>
-    /// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
     /// <param name="errors">Receives any errors. The result is not valid if an error is added.</param>
     public static HttpClientConfiguration LoadClientConfiguration(
-        string? file, TlsConfiguration? etcd, Func<string, string> readFile, ConfigurationErrors errors)
+        string? file, TlsConfiguration? etcd, FileReader readFile, ConfigurationErrors errors)
     {
         if (file is null && etcd is not null)
         {

@@ -18,15 +18,13 @@ internal sealed class StandardStreamWriter(Stream? stream, bool throwOnFailure) 
 
     public override string NewLine => "\n";
 
-    public override void Write(char value) => Write([value]);
+    public override void Write(char value) => Write(value.ToString());
 
-    public override void Write(char[] buffer, int index, int count) => Write(buffer.AsSpan(index, count));
-
-    public override void Write(string? value) => Write(value.AsSpan());
+    public override void Write(char[] buffer, int index, int count) => Write(new string(buffer, index, count));
 
     public override void WriteLine(string? value) => Write(value + "\n"); // A single write keeps concurrent lines from interleaving.
 
-    public override void Write(ReadOnlySpan<char> buffer)
+    public override void Write(string? value)
     {
         try
         {
@@ -35,10 +33,7 @@ internal sealed class StandardStreamWriter(Stream? stream, bool throwOnFailure) 
                 throw new IOException("file descriptor is closed");
             }
 
-            var bytes = new byte[Encoding.GetByteCount(buffer)];
-            Encoding.GetBytes(buffer, bytes);
-            stream.Write(bytes);
-            stream.Flush();
+            stream.Write(Encoding.GetBytes(value ?? ""));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {

@@ -7,7 +7,7 @@ internal static partial class Shell
     /// <summary>Quotes a value for a POSIX shell if needed. Returns null if it contains control characters or line separators.</summary>
     public static string? Quote(string value)
     {
-        if (value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029'))
+        if (value.Any(UntrustedText.IsControlOrLineSeparator))
         {
             return null;
         }

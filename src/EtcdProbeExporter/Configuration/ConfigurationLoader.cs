@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Parsing;
 
@@ -10,9 +11,8 @@ namespace EtcdProbeExporter.Configuration;
 /// </summary>
 /// <param name="flags">The values of each flag in command-line order, keyed by the flag's name in <see cref="SettingCatalog"/>.</param>
 /// <param name="getVariable">Returns the value of an environment variable, or null if it is not set.</param>
-/// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
 internal sealed class ConfigurationLoader(
-    IReadOnlyDictionary<string, IReadOnlyList<string>> flags, Func<string, string?> getVariable, Func<string, string> readFile)
+    IReadOnlyDictionary<string, IReadOnlyList<string>> flags, Func<string, string?> getVariable, FileReader readFile)
 {
     private volatile Tuple<ConfigurationResult, SettingFileReader>? _lastValid;
 

@@ -1,5 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Parsing;
 
@@ -67,7 +68,7 @@ internal sealed record HttpClientConfiguration
     }
 
     /// <summary>Creates a configuration from those of etcd's TLS files that can be read. The system's root CAs are also trusted.</summary>
-    public static HttpClientConfiguration FromEtcdTls(TlsConfiguration etcd, Func<string, string> readFile)
+    public static HttpClientConfiguration FromEtcdTls(TlsConfiguration etcd, FileReader readFile)
     {
         var paths = new RawSettings();
         paths.Add("ca_file", new RawSetting(etcd.CaFile ?? "", new SettingOrigin("")));

@@ -2,6 +2,8 @@ using System.Collections;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Logging;
 
@@ -106,21 +108,9 @@ internal static class LogLineFormatter
     }
 
     private static string QuoteIfNeeded(string value) =>
-        value.Length > 0 && !value.Any(c => c is ' ' or '=' or '"' || IsControlOrLineSeparator(c))
+        value.Length > 0 && !value.Any(c => c is ' ' or '=' or '"' || UntrustedText.IsControlOrLineSeparator(c))
             ? value
-            : $"\"{string.Concat(value.Select(Escape))}\"";
-
-    private static string Escape(char c) => c switch
-    {
-        '"' or '\\' => $"\\{c}",
-        '\n' => "\\n",
-        '\r' => "\\r",
-        '\t' => "\\t",
-        _ => IsControlOrLineSeparator(c) ? $"\\u{(int)c:x4}" : $"{c}",
-    };
-
-    // Some viewers treat U+2028 and U+2029 as line breaks, which would let a value forge a log line.
-    private static bool IsControlOrLineSeparator(char c) => char.IsControl(c) || c is '\u2028' or '\u2029';
+            : QuotedText.Quote(value);
 
     private static string Describe(Exception exception) =>
         $"{exception.GetType().Name}: {exception.Message}{(exception.InnerException is { } inner ? $": {Describe(inner)}" : "")}";

@@ -1,6 +1,8 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Parsing;
 
-/// <summary>Double-quotes strings with escapes that are valid in both YAML and JSON. The result is always a single line.</summary>
+/// <summary>Double-quotes strings with escapes that are valid in YAML, JSON and logfmt. The result is always a single line.</summary>
 internal static class QuotedText
 {
     public static string Quote(string value) => $"\"{string.Concat(value.Select(Escape))}\"";
@@ -18,9 +20,9 @@ internal static class QuotedText
     {
         '"' or '\\' => $"\\{c}",
         '\n' => "\\n",
+        '\r' => "\\r",
         '\t' => "\\t",
-        // YAML treats U+0085, U+2028 and U+2029 as line breaks.
-        _ when char.IsControl(c) || c is '\u2028' or '\u2029' => $"\\u{(int)c:x4}",
+        _ when UntrustedText.IsControlOrLineSeparator(c) => $"\\u{(int)c:x4}",
         _ => $"{c}",
     };
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Parsing;
@@ -5,9 +6,9 @@ namespace EtcdProbeExporter.Parsing;
 /// <summary>
 /// Reads the files that settings reference. A failure is recorded as an error of that setting and never includes file content.
 /// </summary>
-internal sealed class SettingFileReader(Func<string, string> read, ConfigurationErrors errors)
+internal sealed class SettingFileReader(FileReader read, ConfigurationErrors errors)
 {
-    private readonly HashSet<(string Path, string? Text)> _seen = [];
+    private readonly HashSet<(string Path, Encoding? Encoding, string? Text)> _seen = [];
 
     public ConfigurationErrors Errors => errors;
 
@@ -24,13 +25,13 @@ internal sealed class SettingFileReader(Func<string, string> read, Configuration
     public bool AreUnchanged()
     {
         var reader = new SettingFileReader(read, new ConfigurationErrors());
-        return _seen.All(seen => reader.Read(new RawSetting(seen.Path, new SettingOrigin(""))) == seen.Text);
+        return _seen.All(seen => reader.Read(new RawSetting(seen.Path, new SettingOrigin("")), seen.Encoding) == seen.Text);
     }
 
     /// <summary>
     /// Reads a file. Returns null if the path is empty or files are skipped. Records an error and returns null if the file cannot be read.
     /// </summary>
-    public string? Read(RawSetting path)
+    public string? Read(RawSetting path, Encoding? encoding = null)
     {
         try
         {
@@ -39,14 +40,14 @@ internal sealed class SettingFileReader(Func<string, string> read, Configuration
                 return null;
             }
 
-            var text = read(path.Path);
-            _seen.Add((path.Path, text));
+            var text = read(path.Path, encoding);
+            _seen.Add((path.Path, encoding, text));
             return text;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException
             or NotSupportedException)
         {
-            _seen.Add((path.Path, null));
+            _seen.Add((path.Path, encoding, null));
 
             // If a relative path was resolved, include the full path in the message.
             var resolved = path.Text == path.Path ? "" : $" (resolved to {path.Path})";

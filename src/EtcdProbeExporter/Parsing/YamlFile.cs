@@ -49,6 +49,13 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
 
     private bool TryParse(string text)
     {
+        // YAML forbids NUL, but YamlDotNet takes it for the end of the input. A zero-filled web config would disable authentication.
+        if (text.Contains('\0'))
+        {
+            errors.Add(new SettingOrigin("syntax", file), "YAML does not allow NUL characters; save the file as UTF-8");
+            return false;
+        }
+
         var parser = new Parser(new StringReader(text));
         var anchors = new Dictionary<AnchorName, int>();
         var depth = 0;

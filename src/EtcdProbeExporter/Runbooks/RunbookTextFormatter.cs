@@ -191,7 +191,7 @@ internal sealed class RunbookTextFormatter
     /// <summary>Wraps plain text. Control characters in a name could otherwise forge a line or send escape sequences.</summary>
     private void AppendText(string text, string prefix, string? command = null)
     {
-        var printable = string.Concat(text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? '\ufffd' : c));
+        var printable = string.Concat(text.Select(c => UntrustedText.IsControlOrLineSeparator(c) ? '\ufffd' : c));
         var wrapped = TextWrapper.WrapBeforeCommand(printable, command, prefix.Length, new string(' ', prefix.Length), _width);
         _text.Append(prefix).Append(wrapped.Replace(NonBreakingSpace, ' '));
     }

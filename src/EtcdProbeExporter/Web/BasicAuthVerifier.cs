@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
@@ -16,8 +17,6 @@ internal sealed class BasicAuthVerifier
 {
     /// <summary>The cache size, which is enough for a few scrapers and users. Additional entries are likely password guesses.</summary>
     private const int MaxCachedResults = 100;
-
-    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedResults });
     private readonly SemaphoreSlim _semaphore = new(1, 1);
@@ -66,20 +65,12 @@ internal sealed class BasicAuthVerifier
     private static (string Name, string Password)? ParseCredentials(string authorization)
     {
         if (!AuthenticationHeaderValue.TryParse(authorization, out var header) || header.Parameter is not { } encoded
-            || !header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase))
+            || !header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase) || !Base64.IsValid(encoded))
         {
             return null;
         }
 
-        try
-        {
-            var text = Utf8.GetString(Convert.FromBase64String(encoded));
-            var colon = text.IndexOf(':', StringComparison.Ordinal);
-            return colon >= 0 ? (text[..colon], text[(colon + 1)..]) : null;
-        }
-        catch (Exception e) when (e is FormatException or DecoderFallbackException)
-        {
-            return null;
-        }
+        var text = Encoding.UTF8.GetString(Convert.FromBase64String(encoded));
+        return text.Split(':', 2) is [var name, var password] ? (name, password) : null;
     }
 }

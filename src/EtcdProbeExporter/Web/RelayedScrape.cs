@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.MemberMetrics;
 using EtcdProbeExporter.Monitoring;
 
@@ -9,15 +10,13 @@ namespace EtcdProbeExporter.Web;
 /// </summary>
 internal sealed class RelayedScrape
 {
-    /// <summary>The longest line that is kept across two blocks. The lines that the parser reads are far shorter.</summary>
-    private const int MaxLineLength = 512;
-
     /// <summary>Scrapes that follow a sample sooner are ignored, so that frequent scrapes do not fill the history.</summary>
     private static readonly TimeSpan MinSpacing = TimeSpan.FromSeconds(2);
 
     private readonly MemberMetricsParser _parser = new();
-    private readonly byte[] _line = new byte[MaxLineLength];
-    private int _length;
+    private readonly LineSplitter _lines;
+
+    public RelayedScrape() => _lines = new LineSplitter(_parser.AddLine);
 
     /// <summary>
     /// Returns a parser for the response, or null if it is not plain text or the history does not need it. A response that took longer than
@@ -35,36 +34,12 @@ internal sealed class RelayedScrape
         return isTooSoon ? null : new RelayedScrape();
     }
 
-    public void Append(ReadOnlySpan<byte> block)
-    {
-        for (int end; (end = block.IndexOf((byte)'\n')) >= 0; block = block[(end + 1)..])
-        {
-            if (_length == 0)
-            {
-                _parser.AddLine(block[..end]);
-            }
-            else
-            {
-                Buffer(block[..end]);
-                _parser.AddLine(_line.AsSpan(0, _length));
-                _length = 0;
-            }
-        }
-
-        Buffer(block);
-    }
+    public void Append(ReadOnlySpan<byte> block) => _lines.Append(block);
 
     /// <summary>Parses the last line and returns the parser. Call it after the last block.</summary>
     public MemberMetricsParser Complete()
     {
-        Append("\n"u8);
+        _lines.EndLine();
         return _parser;
-    }
-
-    private void Buffer(ReadOnlySpan<byte> part)
-    {
-        var kept = part[..Math.Min(part.Length, MaxLineLength - _length)];
-        kept.CopyTo(_line.AsSpan(_length));
-        _length += kept.Length;
     }
 }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Parsing;
@@ -12,16 +13,15 @@ namespace EtcdProbeExporter.Web;
 internal sealed partial class WebConfigMonitor
 {
     private readonly string _path;
-    private readonly Func<string, string> _readFile;
+    private readonly FileReader _readFile;
     private readonly ILogger _logger;
     private readonly Lock _lock = new();
 
     private WebConfigFile _current;
     private SettingFileReader _files;
 
-    /// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
     /// <param name="logger">Receives one message for each new version of the file.</param>
-    public WebConfigMonitor(string path, Func<string, string> readFile, ILogger logger)
+    public WebConfigMonitor(string path, FileReader readFile, ILogger logger)
     {
         _path = path;
         _readFile = readFile;

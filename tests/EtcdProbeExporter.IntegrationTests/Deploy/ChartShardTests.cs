@@ -23,7 +23,7 @@ public sealed class ChartShardTests
             .Select(argument => $"{argument}".Replace("$(POD_NAME)", $"{set["metadata"]!["name"]}-2", StringComparison.Ordinal));
         var file = $"{objects.Select(o => o["data"]?["clusters.yml"]).Single(text => text is not null)}";
 
-        var loaded = new ConfigurationLoader(new ParsedCommandLine(arguments).Flags, _ => null, _ => file).Load();
+        var loaded = new ConfigurationLoader(new ParsedCommandLine(arguments).Flags, _ => null, (_, _) => file).Load();
 
         loaded.SingleCluster().Name.Should().Be("a");
         loaded.Configuration!.Shard.Should().Be(new ShardConfiguration { Ordinal = 2, Total = 3 });

@@ -152,16 +152,16 @@ public sealed class RuleValuesTests
             probe_selector: env="a"
             EtcdStaleLeader: { enabled: false }
             """;
-        var file = await CliRun.RunAsync("rules --values v.yml", null, _ => Yaml);
+        var file = await CliRun.RunAsync("rules --values v.yml", null, (_, _) => Yaml);
         var flags = await CliRun.RunAsync(
             "rules --profile slow-disk --set scrape_interval=30s --set EtcdWalFsyncSlow.ticket=50ms --set EtcdWalFsyncSlow.page=2s "
             + "--set EtcdWatchStalled.for=4m --set probe_selector=env=\"a\" --set EtcdStaleLeader.enabled=false");
-        var both = await CliRun.RunAsync("rules --values v.yml --set EtcdWalFsyncSlow.page=3s", null, _ => Yaml);
+        var both = await CliRun.RunAsync("rules --values v.yml --set EtcdWalFsyncSlow.page=3s", null, (_, _) => Yaml);
 
         (file.ExitCode, file.Error).Should().Be((0, ""));
         file.Output.Should().Be(flags.Output);
         both.Output.Should().NotBe(file.Output)
-            .And.Be((await CliRun.RunAsync("rules --values v.yml", null, _ => Yaml.Replace("page: 2s", "page: 3s"))).Output);
+            .And.Be((await CliRun.RunAsync("rules --values v.yml", null, (_, _) => Yaml.Replace("page: 2s", "page: 3s"))).Output);
     }
 
     [Fact]
@@ -173,7 +173,7 @@ public sealed class RuleValuesTests
             + " --set EtcdQuorumLost.threshold=1 --set EtcdBackendCommitSlow.ticket=1s --set probe_selector=job= --set cluster_labels=a "
                 + "--wat",
             null,
-            _ => "scrape_interval: soon\nEtcdEndpointDown: { severity: loud }\n? [x]\n: 1\n");
+            (_, _) => "scrape_interval: soon\nEtcdEndpointDown: { severity: loud }\n? [x]\n: 1\n");
 
         (cli.ExitCode, cli.Output).Should().Be((2, ""));
         cli.Error.Should().Be(
@@ -216,7 +216,7 @@ public sealed class RuleValuesTests
     [InlineData("scrape_interval: 30s\nscrape_interval: 40s", "error: v.yml:2: scrape_interval: duplicate key\n")]
     public async Task Malformed_values_file_is_rejected(string yaml, string error)
     {
-        var cli = await CliRun.RunAsync("rules --values v.yml", null, _ => yaml);
+        var cli = await CliRun.RunAsync("rules --values v.yml", null, (_, _) => yaml);
 
         cli.ExitCode.Should().Be(2);
         cli.Error.Should().StartWith(error);
@@ -224,7 +224,7 @@ public sealed class RuleValuesTests
 
     [Fact]
     public async Task Empty_values_file_generates_the_default_rules() =>
-        (await CliRun.RunAsync("rules --values v.yml", null, _ => "# none\n")).Output.Should()
+        (await CliRun.RunAsync("rules --values v.yml", null, (_, _) => "# none\n")).Output.Should()
             .Be((await CliRun.RunAsync("rules")).Output);
 
     [Fact]

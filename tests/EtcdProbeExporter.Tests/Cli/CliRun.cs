@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Cli;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 
 namespace EtcdProbeExporter.Tests.Cli;
@@ -10,12 +11,12 @@ namespace EtcdProbeExporter.Tests.Cli;
 internal sealed record CliRun(int ExitCode, string Output, string Error, string? Called)
 {
     public static async Task<CliRun> RunAsync(
-        string line, Dictionary<string, string>? variables = null, Func<string, string>? readFile = null)
+        string line, Dictionary<string, string>? variables = null, FileReader? readFile = null)
     {
         using StringWriter output = new() { NewLine = "\n" };
         using StringWriter error = new() { NewLine = "\n" };
         var environment = new CliEnvironment(
-            output, error, name => variables?.GetValueOrDefault(name), readFile ?? (_ => throw new FileNotFoundException()));
+            output, error, name => variables?.GetValueOrDefault(name), readFile ?? ((_, _) => throw new FileNotFoundException()));
         var (code, called) = await RunAsync(line.Split(' ', StringSplitOptions.RemoveEmptyEntries), environment);
         return new CliRun(code, output.ToString(), error.ToString(), called);
     }

@@ -169,7 +169,7 @@ public sealed class CommandLineTests
     {
         using var error = new StringWriter();
 
-        var (_, called) = await CliRun.RunAsync(args, new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
+        var (_, called) = await CliRun.RunAsync(args, new CliEnvironment(TextWriter.Null, error, _ => null, (_, _) => ""));
 
         error.ToString().Should().BeEmpty();
         called.Should().Be("check Table a:1");
@@ -180,7 +180,7 @@ public sealed class CommandLineTests
     {
         using var error = new StringWriter();
 
-        await CliRun.RunAsync(["--pasword hunter2"], new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
+        await CliRun.RunAsync(["--pasword hunter2"], new CliEnvironment(TextWriter.Null, error, _ => null, (_, _) => ""));
 
         error.ToString().Should().StartWith("error: --pasword: unknown flag; did you mean --password?").And.NotContain("hunter2");
     }
@@ -196,7 +196,7 @@ public sealed class CommandLineTests
     public async Task SRV_discovery_runs_only_for_subcommands_that_probe(string line, int code, string expectedStart, string? called)
     {
         using var error = new StringWriter();
-        var environment = new CliEnvironment(TextWriter.Null, error, _ => null, _ => "")
+        var environment = new CliEnvironment(TextWriter.Null, error, _ => null, (_, _) => "")
         {
             ResolveSrv = (name, _) => Task.FromResult<IReadOnlyList<SrvTarget>>(
                 name == "_etcd-client._tcp.example.com" ? [new SrvTarget("m1.example.com", 2379)] : []),
@@ -211,7 +211,7 @@ public sealed class CommandLineTests
     {
         var port = 1;
         List<string> endpoints = [];
-        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => "")
+        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, (_, _) => "")
         {
             ResolveSrv = (name, _) => Task.FromResult<IReadOnlyList<SrvTarget>>(
                 name.Contains("-ssl", StringComparison.Ordinal) ? [new SrvTarget("m1", port)] : []),
@@ -237,7 +237,7 @@ public sealed class CommandLineTests
 
         HostedCommand crash = (_, _, _) => throw new InvalidOperationException("bang");
 
-        var code = await CommandLine.RunAsync([], crash, crash, new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
+        var code = await CommandLine.RunAsync([], crash, crash, new CliEnvironment(TextWriter.Null, error, _ => null, (_, _) => ""));
 
         code.Should().Be(1);
         error.ToString().Should().Contain("bang");
@@ -251,7 +251,7 @@ public sealed class CommandLineTests
 
         await CommandLine.RunAsync(
             ["--config.file", "/x"], ServeAsync, ServeAsync, new CliEnvironment(
-                TextWriter.Null, TextWriter.Null, _ => null, _ => $"clusters: [{{name: {name}, endpoints: [a]}}]"));
+                TextWriter.Null, TextWriter.Null, _ => null, (_, _) => $"clusters: [{{name: {name}, endpoints: [a]}}]"));
 
         names.Should().Equal("one", "two");
 
@@ -307,7 +307,7 @@ public sealed class CommandLineTests
     [InlineData("--probe.interval", ExitCode.Usage)]
     [InlineData("check", ExitCode.Usage)]
     public async Task Empty_argument_is_treated_as_unset_or_rejected(string before, int exitCode) =>
-        (await CliRun.RunAsync([before, ""], new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => ""))).ExitCode
+        (await CliRun.RunAsync([before, ""], new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, (_, _) => ""))).ExitCode
             .Should().Be(exitCode);
 
     [Theory]
@@ -357,7 +357,7 @@ public sealed class CommandLineTests
     {
         using var stop = new CancellationTokenSource();
         using var error = new StringWriter { NewLine = "\n" };
-        var environment = new CliEnvironment(TextWriter.Null, error, _ => null, _ => "")
+        var environment = new CliEnvironment(TextWriter.Null, error, _ => null, (_, _) => "")
         {
             ResolveSrv = async (_, cancellationToken) =>
             {

@@ -48,7 +48,8 @@ public sealed class ExporterClientTests
             return Task.CompletedTask;
         });
         var environment = new CliEnvironment(
-            TextWriter.Null, TextWriter.Null, name => name == "ETCDCTL_PASSWORD" ? variable : null, _ => throw new FileNotFoundException());
+            TextWriter.Null, TextWriter.Null, name => name == "ETCDCTL_PASSWORD" ? variable : null,
+            (_, _) => throw new FileNotFoundException());
         string[] line = ["check", $"--endpoints={server.Address.Authority}", flag, $"--exporter={server.Address}"];
 
         await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRunner.RunAsync, environment);
@@ -82,7 +83,8 @@ public sealed class ExporterClientTests
             user = GetCredentials(context);
             return Task.CompletedTask;
         });
-        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => throw new UnauthorizedAccessException());
+        var environment = new CliEnvironment(
+            TextWriter.Null, TextWriter.Null, _ => null, (_, _) => throw new UnauthorizedAccessException());
         await CliRun.RunAsync([.. args, $"{server.Address}"], environment);
         return user;
     }

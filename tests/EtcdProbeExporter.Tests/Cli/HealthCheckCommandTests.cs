@@ -28,7 +28,7 @@ public sealed class HealthCheckCommandTests
 
     private static async Task<string?> GetTargetAsync(string[] arguments, string processes)
     {
-        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => "")
+        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, (_, _) => "")
         {
             GetCommandLines = () => processes.Split('|').Select(line => line.Split(' ')),
         };

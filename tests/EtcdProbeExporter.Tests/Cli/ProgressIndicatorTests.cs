@@ -36,5 +36,5 @@ public sealed class ProgressIndicatorTests
     }
 
     private static CliEnvironment CreateEnvironment(TextWriter error, TimeProvider time, bool isTerminal) =>
-        new(TextWriter.Null, error, _ => null, _ => "") { ErrorIsTerminal = isTerminal, Time = time };
+        new(TextWriter.Null, error, _ => null, (_, _) => "") { ErrorIsTerminal = isTerminal, Time = time };
 }

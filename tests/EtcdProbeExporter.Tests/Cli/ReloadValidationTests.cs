@@ -41,7 +41,7 @@ public sealed class ReloadValidationTests : IDisposable
     private async Task<LoadedConfiguration> StartAsync()
     {
         LoadedConfiguration? started = null;
-        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => _file)
+        var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, (_, _) => _file)
         {
             OpenFileLimit = OpenFilesForTwoEndpoints,
         };

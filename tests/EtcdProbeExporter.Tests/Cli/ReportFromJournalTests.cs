@@ -20,7 +20,7 @@ public sealed class ReportFromJournalTests : IDisposable
         states.Lines.ForEach(line => file.Append(line.ToBytes()));
 
         using StringWriter output = new();
-        var environment = new CliEnvironment(output, TextWriter.Null, _ => null, _ => "") { OutputWidth = 100 };
+        var environment = new CliEnvironment(output, TextWriter.Null, _ => null, (_, _) => "") { OutputWidth = 100 };
         var (code, _) = await CliRun.RunAsync(["report", "--journal", _file], environment);
 
         code.Should().Be(ExitCode.Success);

@@ -130,7 +130,7 @@ public sealed class ReportSummaryTests : IDisposable
         var lines = _lines.OrderBy(line => line.At).Append(new JournalLine { At = At("05-10") });
         await File.WriteAllBytesAsync(_file, lines.SelectMany(line => line.ToBytes()).ToArray());
         using StringWriter output = new();
-        var environment = new CliEnvironment(output, TextWriter.Null, _ => null, _ => "")
+        var environment = new CliEnvironment(output, TextWriter.Null, _ => null, (_, _) => "")
         {
             OutputWidth = 120,
             Time = new FakeTimeProvider(At("06-01")),

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Runbooks;
@@ -96,7 +97,7 @@ public sealed class RunbookCommandTests
         var cli = await CliRun.RunAsync(
             "runbook EtcdEndpointDown --config.file one.yml --cluster prod",
             variables,
-            path => path == "one.yml" ? $"clusters: [{cluster}]" : CaPem);
+            (path, _) => path == "one.yml" ? $"clusters: [{cluster}]" : CaPem);
 
         cli.Error.Should().Be(host == "file" ? "warning: ETCDCTL_ENDPOINTS: ignored because the configuration file sets endpoints\n" : "");
         cli.Output.Should().Contain($"export ETCDCTL_ENDPOINTS=https://{host}:2379\n").And.Contain("export ETCDCTL_CACERT=/mine");
@@ -112,7 +113,7 @@ public sealed class RunbookCommandTests
         var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = "10.9.9.9" };
 
         var cli = await CliRun.RunAsync(
-            $"runbook EtcdEndpointDown --config.file c.yml {flags}".TrimEnd(), variables, _ => $"clusters: [{clusters}]");
+            $"runbook EtcdEndpointDown --config.file c.yml {flags}".TrimEnd(), variables, (_, _) => $"clusters: [{clusters}]");
 
         cli.Error.Should().StartWith("warning: ETCDCTL_ENDPOINTS: ignored");
         cli.Output.Should().Contain("\n    export ETCDCTL_ENDPOINTS=file:2379\n").And.NotContain("10.9.9.9");
@@ -166,7 +167,7 @@ public sealed class RunbookCommandTests
         var cli = await CliRun.RunAsync(
             $"runbook EtcdEndpointDown --exporter {exporter.Address}",
             ca is null ? null : new Dictionary<string, string> { ["ETCDCTL_CACERT"] = ca },
-            path => path == "/mine" ? CaPem : ReadFile(path));
+            (path, encoding) => path == "/mine" ? CaPem : ReadFile(path, encoding));
 
         cli.Error.Should().BeEmpty();
         cli.Output.Should().Contain("export ETCDCTL_ENDPOINTS=https://m1:2379\n").And.Contain(expected);
@@ -227,7 +228,7 @@ public sealed class RunbookCommandTests
     }
 
     /// <summary>Reads the configuration file. All other files fail as if only root could read them.</summary>
-    private static string ReadFile(string path) => path == "c.yml"
+    private static string ReadFile(string path, Encoding? encoding) => path == "c.yml"
         ? "clusters:\n- { name: a, endpoints: [a1] }\n- { name: b, endpoints: [b1], auth: { username: u, password: hunter2 } }\n"
         : throw new UnauthorizedAccessException();
 }

@@ -4,18 +4,6 @@ namespace EtcdProbeExporter.Tests.Cli;
 
 public sealed class StandardStreamsTests
 {
-    [Theory]
-    [InlineData("pos:\t0\nflags:\t0100001\nmnt_id:\t30\n", true)] // > file
-    [InlineData("pos:\t0\nflags:\t02\nmnt_id:\t30\n", true)] // a terminal
-    [InlineData("pos:\t0\nflags:\t0102001\n", true)] // >> file
-    [InlineData("pos:\t0\nflags:\t0100000\n", false)] // < file
-    [InlineData("pos:\t0\nflags:\t02000001\n", false)] // Opened after exec, so not inherited.
-    [InlineData("pos:\t0\nflags:\t02000002\n", false)]
-    [InlineData("", true)]
-    [InlineData("flags:\tx", true)]
-    public void Descriptor_is_usable_only_if_inherited_and_writable(string info, bool expected) =>
-        InheritedDescriptor.IsWritable(info).Should().Be(expected);
-
     [Fact]
     public async Task Write_failure_throws_for_output_and_is_ignored_for_diagnostics()
     {

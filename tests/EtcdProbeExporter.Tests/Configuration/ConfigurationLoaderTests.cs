@@ -179,7 +179,7 @@ public sealed class ConfigurationLoaderTests
     {
         var name = "one";
         var loader = new ConfigurationLoader(
-            new Flags { { "--config.file", "/conf" } }, _ => null, _ => $"clusters: [{{name: {name}, endpoints: [a]}}]");
+            new Flags { { "--config.file", "/conf" } }, _ => null, (_, _) => $"clusters: [{{name: {name}, endpoints: [a]}}]");
         loader.Load().SingleCluster().Name.Should().Be("one");
 
         name = "two";

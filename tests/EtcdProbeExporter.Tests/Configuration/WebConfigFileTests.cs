@@ -36,6 +36,10 @@ public sealed class WebConfigFileTests : IDisposable
         (file.Tls, file.Users.Count, file.Headers.Count).Should().Be((null, 0, 0));
     }
 
+    [Fact]
+    public void Zero_filled_file_is_rejected_instead_of_disabling_authentication() =>
+        Read(new string('\0', 50)).Errors.Should().ContainSingle().Which.Should().Contain(Path).And.Contain("NUL characters");
+
     /// <summary>Uses the example from the exporter-toolkit documentation, which is commonly copied for node_exporter.</summary>
     [Theory]
     [InlineData("\n", false, "\"")]
@@ -185,7 +189,7 @@ public sealed class WebConfigFileTests : IDisposable
     public void Invalid_file_fails_startup_but_does_not_block_a_reload()
     {
         var text = "tls_config: {}";
-        var loader = new ConfigurationLoader(new Flags { { "--web.config.file", "/web.yml" } }, _ => null, _ => text);
+        var loader = new ConfigurationLoader(new Flags { { "--web.config.file", "/web.yml" } }, _ => null, (_, _) => text);
 
         loader.Load().Errors.Should().ContainSingle().Which.ToString().Should().StartWith("/web.yml:1: tls_config: unknown key");
         loader.Reload().Errors.Should().BeEmpty();
@@ -202,5 +206,5 @@ public sealed class WebConfigFileTests : IDisposable
 
     private WebConfigFile Read(string text, ConfigurationErrors errors) => WebConfigFile.Read(
         new RawSetting(Path, new SettingOrigin("--web.config.file")),
-        new SettingFileReader(path => path == Path ? text : RegularFile.ReadAllText(path), errors));
+        new SettingFileReader((path, encoding) => path == Path ? text : RegularFile.ReadAllText(path, encoding), errors));
 }

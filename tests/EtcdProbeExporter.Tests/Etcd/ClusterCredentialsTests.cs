@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
@@ -68,6 +70,10 @@ public sealed class ClusterCredentialsTests : IDisposable
     [InlineData("ca", "half", "is truncated or corrupt")]
     [InlineData("ca", "bundle and a half", "is truncated or corrupt; parsed 1 of 2 certificates")]
     [InlineData("ca", "junk", "cannot parse a certificate")]
+    [InlineData("ca", "DER", "no PEM certificate found; if the file is DER")]
+    [InlineData("key", "DER", "no PEM private key found; if the file is DER")]
+    [InlineData("password", "zeros", "the password contains NUL characters")]
+    [InlineData("password", "Latin-1", "invalid UTF-8; save the file as UTF-8")]
     [InlineData("cert", "missing", "no such file")]
     [InlineData("cert", "empty", "no PEM certificate found")]
     [InlineData("cert", "half", "is truncated or corrupt")]
@@ -114,6 +120,10 @@ public sealed class ClusterCredentialsTests : IDisposable
     [InlineData("ca", "empty", "no PEM certificate found")]
     [InlineData("ca", "bundle and a half", "is truncated or corrupt; parsed 1 of 2 certificates")]
     [InlineData("ca", "junk", "cannot parse a certificate")]
+    [InlineData("ca", "DER", "no PEM certificate found; if the file is DER")]
+    [InlineData("key", "DER", "no PEM private key found; if the file is DER")]
+    [InlineData("password", "zeros", "the password contains NUL characters")]
+    [InlineData("password", "Latin-1", "invalid UTF-8; save the file as UTF-8")]
     [InlineData("key", "other", "the private key does not match the certificate")]
     [InlineData("key", "half", "is invalid or truncated")]
     [InlineData("key", "encrypted", "encrypted private keys are not supported")]
@@ -130,6 +140,20 @@ public sealed class ClusterCredentialsTests : IDisposable
         actualError.Should().Contain(expectedError).And.Contain(GetPath(file));
         GetConfigurationErrors().Should().ContainSingle().Which.Should().Contain(expectedError).And.Contain(GetPath(file))
             .And.StartWith(file switch { "password" => "/conf/etcd.yml:1: clusters[0].auth.", "ca" => "--cacert ", _ => $"--{file} " });
+    }
+
+    /// <summary>The CA bundles of old distributions have a Latin-1 name above each block.</summary>
+    [Theory]
+    [InlineData("ca")]
+    [InlineData("cert")]
+    [InlineData("key")]
+    public void Latin1_comment_in_a_PEM_file_is_accepted(string file)
+    {
+        var path = GetPath(file);
+        File.WriteAllText(path, "Tan\u00fas\u00edtv\u00e1ny\n" + File.ReadAllText(path), Encoding.Latin1);
+
+        GetConfigurationErrors().Should().BeEmpty();
+        ClusterCredentials.Load(CreateCluster(), _provider.CreateLogger("x")).Error.Should().BeNull();
     }
 
     [Fact]
@@ -163,10 +187,17 @@ public sealed class ClusterCredentialsTests : IDisposable
             case "directory":
                 Directory.CreateDirectory(path);
                 break;
+            case "DER":
+                File.WriteAllBytes(path, Convert.FromBase64String(text[PemEncoding.Find(text).Base64Data]));
+                break;
+            case "Latin-1":
+                File.WriteAllText(path, "secret\u00e9", Encoding.Latin1);
+                break;
             default:
                 File.WriteAllText(path, fault switch
                 {
                     "empty" => "",
+                    "zeros" => new string('\0', text.Length),
                     "line break" => "\n",
                     "lines" => text + "\nsecond\n",
                     "half" => text[..(text.Length / 2)],
@@ -185,9 +216,9 @@ public sealed class ClusterCredentialsTests : IDisposable
         .. new ConfigurationLoader(
             new Flags { { "--cacert", _ca }, { "--cert", _cert }, { "--key", _key }, { "--config.file", TestConfigurationLoader.Path } },
             _ => null,
-            path => path == TestConfigurationLoader.Path
+            (path, encoding) => path == TestConfigurationLoader.Path
                 ? $"clusters: [{{ endpoints: ['https://a'], auth: {{ username: u, password_file: {_password} }} }}]"
-                : RegularFile.ReadAllText(path)).Load().Errors.Select(error => error.ToString()),
+                : RegularFile.ReadAllText(path, encoding)).Load().Errors.Select(error => error.ToString()),
     ];
 
     private string GetPath(string file) => file switch { "ca" => _ca, "cert" => _cert, "key" => _key, _ => _password };

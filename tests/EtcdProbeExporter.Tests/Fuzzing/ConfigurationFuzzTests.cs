@@ -66,7 +66,7 @@ public sealed class ConfigurationFuzzTests
 
         WebConfigFile.Read(
             new RawSetting("/web.yml", new SettingOrigin("")),
-            new SettingFileReader(path => path == "/web.yml" ? text : TestConfigurationLoader.CreateFileReader(null)(path), errors));
+            new SettingFileReader((path, _) => path == "/web.yml" ? text : TestConfigurationLoader.CreateFileReader(null)(path), errors));
     });
 
     [Theory]

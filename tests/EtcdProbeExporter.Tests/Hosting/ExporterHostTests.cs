@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Hosting;
@@ -248,7 +249,7 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
     private void ConfigureClusters(params string[] names) => _configuration = "clusters:\n" + string.Concat(names.Select(name =>
         $"- {{ name: {name}, endpoints: {_seed.Address.Label}, probe: {{ interval: 500ms, watch: false, key_prefix: /{name}/ }} }}\n"));
 
-    private string ReadConfiguration(string path)
+    private string ReadConfiguration(string path, Encoding? encoding)
     {
         Interlocked.Increment(ref _configurationReads);
         return _configuration;

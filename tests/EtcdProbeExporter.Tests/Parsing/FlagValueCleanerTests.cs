@@ -85,12 +85,6 @@ public sealed class FlagValueCleanerTests
         messages.Where(text => !text.Contains(expectedMessage!)).Should().BeEmpty();
     }
 
-    /// <summary>.NET replaces invalid UTF-8 in arguments and environment variables before the application sees them.</summary>
-    [Fact]
-    public void Value_with_invalid_UTF8_is_rejected() =>
-        TestConfigurationLoader.Load(variables: new() { ["ETCDCTL_USER"] = "u:p\ufffd" }).Errors.Should().ContainSingle()
-            .Which.ToString().Should().StartWith("ETCDCTL_USER: the value is not valid UTF-8");
-
     /// <summary>Loads one value along with the flags that it requires, and formats the resulting configuration for comparison.</summary>
     private static string LoadAndFormat(string source, string value)
     {

@@ -45,7 +45,7 @@ public sealed class RunbookLinkTests
             return context.Response.WriteAsync("""{"clusters":[]}""");
         });
         using var output = new StringWriter();
-        var environment = new CliEnvironment(output, TextWriter.Null, _ => null, _ => throw new FileNotFoundException());
+        var environment = new CliEnvironment(output, TextWriter.Null, _ => null, (_, _) => throw new FileNotFoundException());
         string[] arguments = ["check", $"--endpoints={server.Address.Authority}", $"--exporter={server.Address}", "-o", "json"];
 
         await CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRunner.RunAsync, environment);

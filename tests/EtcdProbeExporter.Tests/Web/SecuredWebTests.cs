@@ -33,6 +33,18 @@ public sealed class SecuredWebTests : IAsyncLifetime, IDisposable
     private string Path => System.IO.Path.Combine(_certificates.DirectoryPath, "web.yml");
 
     [Theory]
+    [InlineData("Basic YWxpY2U6c2VjcmV0", true)] // alice:secret
+    [InlineData("Basic YWxpY2U6c2VjcmV06Q==", false)] // The same, followed by a byte that is not UTF-8.
+    [InlineData("Basic YWxpY2U6c2VjcmV", false)]
+    [InlineData("Basic !!!!", false)]
+    public async Task Basic_credentials_must_be_valid_Base64_and_UTF8(string header, bool isAccepted)
+    {
+        var users = new Dictionary<string, string> { ["alice"] = Hash };
+
+        (await new BasicAuthVerifier().VerifyAsync(users, header, CancellationToken.None)).Should().Be(isAccepted);
+    }
+
+    [Theory]
     [InlineData("alice:secret", 200)]
     [InlineData("alice:wrong", 401)]
     [InlineData("alice:", 401)]
@@ -72,7 +84,7 @@ public sealed class SecuredWebTests : IAsyncLifetime, IDisposable
             ["healthcheck", $"--web.listen-address={_server!.Address.Authority}"],
             ExporterHost.RunAsync,
             CheckRunner.RunAsync,
-            new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
+            new CliEnvironment(TextWriter.Null, error, _ => null, (_, _) => ""));
 
         (code, error.ToString()).Should().Be((ExitCode.Success, ""));
     }

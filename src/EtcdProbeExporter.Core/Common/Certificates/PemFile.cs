@@ -1,11 +1,15 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 
 namespace EtcdProbeExporter.Common.Certificates;
 
 /// <summary>The path and content of a PEM file. The content may be a secret and is never printed.</summary>
 internal sealed record PemFile(string Path, string Text)
 {
+    /// <summary>PEM blocks are ASCII (RFC 7468), but the comments between them can have any encoding. Latin-1 accepts every byte.</summary>
+    public static Encoding Encoding => Encoding.Latin1;
+
     public override string ToString() => Path;
 }
 

@@ -54,7 +54,7 @@ internal static class PemParser
         var headerCount = file.Text.AsSpan().Count(CertificateHeader);
         return headerCount switch
         {
-            0 => (null, $"{file.Path}: no PEM certificate found"),
+            0 => (null, $"{file.Path}: no PEM certificate found; if the file is DER, convert it with openssl x509 -inform der"),
             _ when found.Count < headerCount =>
                 (null, $"{file.Path}: the file is truncated or corrupt; parsed {found.Count} of {headerCount} certificates"),
             _ => (found, null),
@@ -90,7 +90,7 @@ internal static class PemParser
     {
         if (!key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal))
         {
-            return "no PEM private key found";
+            return "no PEM private key found; if the file is DER, convert it with openssl pkey -inform der";
         }
 
         var (all, _) = ParseCertificates(certificate);

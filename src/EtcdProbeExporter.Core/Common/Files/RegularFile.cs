@@ -1,4 +1,9 @@
+using System.Text;
+
 namespace EtcdProbeExporter.Common.Files;
+
+/// <summary>Reads a file like <see cref="RegularFile.ReadAllText"/>, and throws the same exceptions.</summary>
+internal delegate string FileReader(string path, Encoding? encoding = null);
 
 /// <summary>
 /// Reads operator-supplied files: configuration, certificates, keys and passwords. Anything other than a regular file is rejected before it
@@ -10,33 +15,31 @@ internal static class RegularFile
     /// <summary>The size limit in bytes. The largest expected file is a CA bundle of about 300 kB, so a larger one is a mistake.</summary>
     public const int MaxSize = 1024 * 1024;
 
+    // Replacing invalid bytes could silently change a password. Without the identifier, StreamReader would do so after a byte order mark.
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+
     /// <summary>
     /// Reads and decodes a file. Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> with a message that never
     /// includes file content.
     /// </summary>
-    public static string ReadAllText(string path)
+    /// <param name="encoding">The encoding of a file without a byte order mark. The default is strict UTF-8.</param>
+    public static string ReadAllText(string path, Encoding? encoding = null)
     {
         using var stream = OpenRead(path);
-
-        // The extra byte allows the end of the file to be detected without growing the buffer.
-        var bytes = new byte[(int)Math.Min(stream.CanSeek ? stream.Length : 0, MaxSize) + 1];
-        var length = 0;
-        int read;
-        while ((read = stream.Read(bytes, length, bytes.Length - length)) > 0)
+        if (stream.Length > MaxSize)
         {
-            length += read;
-            if (length > MaxSize)
-            {
-                throw new IOException($"larger than {MaxSize / 1024} KiB");
-            }
-
-            if (length == bytes.Length)
-            {
-                Array.Resize(ref bytes, Math.Min(bytes.Length * 2, MaxSize + 1));
-            }
+            throw new IOException($"larger than {MaxSize / 1024} KiB");
         }
 
-        return TextDecoder.Decode(bytes.AsSpan(0, length));
+        using var reader = new StreamReader(stream, encoding ?? StrictUtf8);
+        try
+        {
+            return reader.ReadToEnd();
+        }
+        catch (DecoderFallbackException)
+        {
+            throw new IOException("invalid UTF-8; save the file as UTF-8"); // The original message quotes the bytes.
+        }
     }
 
     /// <summary>Opens a file of any size, without buffering. Throws the same exceptions as <see cref="ReadAllText"/>.</summary>

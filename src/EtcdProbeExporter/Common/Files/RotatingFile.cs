@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Text;
 using Microsoft.Win32.SafeHandles;
 
 namespace EtcdProbeExporter.Common.Files;
@@ -17,13 +16,6 @@ internal sealed class RotatingFile
     private const int NoSpaceErrno = 28;
     private const int ReadOnlyErrno = 30;
     private const int QuotaExceededErrno = 122;
-
-    /// <summary>
-    /// A UTF-8 decoder that replaces invalid bytes with a control character, which JSON does not allow. A corrupt line then fails to parse,
-    /// like a truncated one, instead of being read with altered text.
-    /// </summary>
-    private static readonly Encoding CorruptionMarkingUtf8 = Encoding.GetEncoding(
-        "utf-8", EncoderFallback.ReplacementFallback, new DecoderReplacementFallback("\u0001"));
 
     private readonly string _path;
 
@@ -145,7 +137,7 @@ internal sealed class RotatingFile
             yield break;
         }
 
-        using var reader = new StreamReader(stream, CorruptionMarkingUtf8);
+        using var reader = new StreamReader(stream);
         while (reader.ReadLine() is { } line)
         {
             yield return line;

@@ -5,9 +5,6 @@ namespace EtcdProbeExporter.Configuration.Settings;
 /// <summary>Reads the values of flags and environment variables into a flat map.</summary>
 internal static class CommandLineSettings
 {
-    /// <summary>The character that the runtime substitutes for invalid UTF-8 in arguments and environment variables.</summary>
-    private const char ReplacementCharacter = '\ufffd';
-
     public static RawSettings Read(
         IReadOnlyList<Setting> settings,
         IReadOnlyDictionary<string, IReadOnlyList<string>> flags,
@@ -19,13 +16,6 @@ internal static class CommandLineSettings
         {
             foreach (var (index, input) in GetValues(setting, flags, getVariable).Index())
             {
-                if (input.Text.Contains(ReplacementCharacter))
-                {
-                    errors.Add(
-                        input.Origin, "the value is not valid UTF-8; convert it to UTF-8 or set it in the configuration file");
-                    continue;
-                }
-
                 var hasPassword = setting.Parser.IsSecret || (setting == AuthSettings.Username && input.Text.Contains(':'));
                 var text = hasPassword ? CleanPassword(input, errors) : FlagValueCleaner.Clean(input.Text);
                 commandLine.Add(setting.IsRepeatable ? $"{setting.Name}[{index}]" : setting.Name, new RawSetting(text, input.Origin));

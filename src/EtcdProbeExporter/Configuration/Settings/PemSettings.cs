@@ -56,7 +56,7 @@ internal sealed class PemSettings(RawSettings values, SettingFileReader files)
             return (text with { DisplayText = null }, new PemFile(name, text.Text)); // It may be a secret.
         }
 
-        if (values[$"{name}_file"] is { } path && files.Read(path) is { } content)
+        if (values[$"{name}_file"] is { } path && files.Read(path, PemFile.Encoding) is { } content)
         {
             return (path, new PemFile(path.Path, content));
         }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
@@ -37,7 +38,7 @@ internal sealed class InputRecorder : IAsyncDisposable
     public InputRecorder(string configurationFile, bool isCheck = false)
     {
         var flags = new Dictionary<string, IReadOnlyList<string>> { ["--config.file"] = [configurationFile] };
-        var cluster = new ConfigurationLoader(flags, _ => null, File.ReadAllText).Load().Configuration!.Clusters.Single();
+        var cluster = new ConfigurationLoader(flags, _ => null, RegularFile.ReadAllText).Load().Configuration!.Clusters.Single();
         var errors = new InternalErrorReporter(_time, NullLogger.Instance);
         var (context, error) =
             new ClusterContextFactory(_time, _time.Pauses, errors, NullLoggerFactory.Instance).Create(cluster, cluster.Probe);

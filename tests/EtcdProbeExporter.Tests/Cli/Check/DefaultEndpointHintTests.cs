@@ -1,4 +1,6 @@
+using System.Text;
 using EtcdProbeExporter.Cli;
+using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Tests.Cli.Check;
 
@@ -12,11 +14,11 @@ public sealed class DefaultEndpointHintTests
 
     [Fact]
     public async Task User_who_may_not_read_the_service_file_gets_the_command_too() =>
-        (await RunAsync("check", ExitCode.Failure, _ => throw new UnauthorizedAccessException())).Should().Contain(ServiceCommand);
+        (await RunAsync("check", ExitCode.Failure, (_, _) => throw new UnauthorizedAccessException())).Should().Contain(ServiceCommand);
 
     [Fact]
     public async Task Host_without_the_service_gets_no_hint() =>
-        (await RunAsync("check", ExitCode.Failure, _ => throw new FileNotFoundException())).Should().BeEmpty();
+        (await RunAsync("check", ExitCode.Failure, (_, _) => throw new FileNotFoundException())).Should().BeEmpty();
 
     [Theory]
     [InlineData("check", ExitCode.Success, null)]
@@ -26,10 +28,10 @@ public sealed class DefaultEndpointHintTests
     public async Task Check_that_passes_or_was_given_endpoints_gets_no_hint(string line, int exitCode, string? endpointsVariable) =>
         (await RunAsync(line, exitCode, ReadValidFile, endpointsVariable)).Should().BeEmpty();
 
-    private static string ReadValidFile(string path) => "clusters: [{ endpoints: [a:2379] }]";
+    private static string ReadValidFile(string path, Encoding? encoding) => "clusters: [{ endpoints: [a:2379] }]";
 
     /// <summary>Returns the standard error of a check whose probes result in this exit code.</summary>
-    private static async Task<string> RunAsync(string line, int exitCode, Func<string, string> readFile, string? endpointsVariable = null)
+    private static async Task<string> RunAsync(string line, int exitCode, FileReader readFile, string? endpointsVariable = null)
     {
         using var error = new StringWriter();
         var environment =

@@ -30,7 +30,7 @@ internal sealed class TestDatabase(int pageSize = TestDatabase.DefaultPageSize)
             await File.WriteAllBytesAsync(path, file);
             using StringWriter output = new();
             using StringWriter error = new();
-            var environment = new CliEnvironment(output, error, _ => null, _ => "") { OutputWidth = int.MaxValue };
+            var environment = new CliEnvironment(output, error, _ => null, (_, _) => "") { OutputWidth = int.MaxValue };
             var (code, _) = await CliRun.RunAsync(["db-usage", path, .. arguments], environment);
             return new CliRun(code, output.ToString(), error.ToString(), null);
         }

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Text;
+using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Tests.Common.Files;
@@ -18,13 +19,36 @@ public sealed class RegularFileTests : IDisposable
     [InlineData("clusters: [ü]\n")]
     public void Regular_file_is_read_unchanged(string text) => RegularFile.ReadAllText(WriteFile("f", text)).Should().Be(text);
 
-    [LinuxFact]
-    public void Byte_order_mark_is_removed()
+    [LinuxTheory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    [InlineData("utf-32")]
+    [InlineData("utf-32BE")]
+    public void Byte_order_mark_selects_the_encoding(string encoding)
     {
+        const string Text = "name: München\r\nπ 😀\n";
         var path = Path.Combine(_directory, "bom");
-        File.WriteAllBytes(path, [0xef, 0xbb, 0xbf, (byte)'a']);
+        File.WriteAllText(path, Text, Encoding.GetEncoding(encoding));
 
-        RegularFile.ReadAllText(path).Should().Be("a");
+        RegularFile.ReadAllText(path).Should().Be(Text);
+        RegularFile.ReadAllText(path, PemFile.Encoding).Should().Be(Text);
+    }
+
+    [LinuxTheory]
+    [InlineData("name: M\u00fcnchen\n")]
+    [InlineData("caf\u00e9")] // The last byte starts a multibyte sequence.
+    [InlineData("\u00ef\u00bb\u00bfM\u00fcnchen")] // A byte order mark comes first.
+    [InlineData("name: M\u00fcnchen\nca: -----BEGIN CERTIFICATE-----\n")]
+    public void Invalid_UTF8_is_rejected_without_quoting_the_bytes(string latin1)
+    {
+        var path = Path.Combine(_directory, "latin1");
+        File.WriteAllText(path, latin1, Encoding.Latin1);
+
+        var error = Assert.Throws<IOException>(() => RegularFile.ReadAllText(path));
+
+        error.Message.Should().Be("invalid UTF-8; save the file as UTF-8");
+        error.InnerException.Should().BeNull();
     }
 
     [LinuxFact]

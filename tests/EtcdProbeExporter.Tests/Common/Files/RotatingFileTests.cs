@@ -8,13 +8,12 @@ public sealed class RotatingFileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    /// <summary>A control character makes the line invalid JSON, whereas U+FFFD would silently change the cluster name.</summary>
     [Fact]
-    public void Invalid_UTF8_is_read_as_a_control_character()
+    public void Line_cut_off_within_a_character_does_not_affect_the_next_line()
     {
         var path = Path.Combine(_directory, "journal");
-        File.WriteAllBytes(path, [.. "{\"a\":\"M"u8, 0xfc, .. "nchen\"}\n{\"a\":\"\u00fc\"}\n"u8]);
+        File.WriteAllBytes(path, [.. "{\"a\":\"M"u8, 0xc3, .. "\n{\"a\":\"\u00fc\"}\n"u8]);
 
-        RotatingFile.ReadLines(path).Should().Equal("{\"a\":\"M\u0001nchen\"}", "{\"a\":\"\u00fc\"}");
+        RotatingFile.ReadLines(path).Should().Equal("{\"a\":\"M\ufffd", "{\"a\":\"\u00fc\"}");
     }
 }

@@ -24,6 +24,13 @@ public sealed class TickScheduleTests
         (schedule.GetDueTime(0) - time.Now()).Should().BeGreaterThanOrEqualTo(TimeSpan.Zero).And.BeLessThanOrEqualTo(Interval);
     }
 
+    /// <summary>The values come from a separate implementation. Never update them: an upgrade would shift every probe.</summary>
+    [Theory]
+    [InlineData("", 0.6689221884589642)]
+    [InlineData("default/10.0.0.7:2379", 0.07526760548353195)]
+    [InlineData("zürich/etcd-0.example:2379", 0.6470042383298278)]
+    public void Phase_never_changes(string text, double phase) => TickSchedule.ComputePhase(text).Should().Be(phase);
+
     [Fact]
     public void Phase_is_deterministic_and_spreads_similar_endpoints()
     {

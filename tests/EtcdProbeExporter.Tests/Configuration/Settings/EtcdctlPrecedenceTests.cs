@@ -106,7 +106,7 @@ public sealed class EtcdctlPrecedenceTests
         var cli = await CliRun.RunAsync(
             $"{command} --config.file c.yml",
             new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = "leftover", ["ETCDCTL_USER"] = "leftover:leftover" },
-            _ => $"clusters: [{{name: prod, endpoints: ['https://own'], auth: {{username: prober, password: p}}}}{otherClusters}]");
+            (_, _) => $"clusters: [{{name: prod, endpoints: ['https://own'], auth: {{username: prober, password: p}}}}{otherClusters}]");
 
         cli.Output.Should().Contain("https://own:2379").And.NotContain("leftover");
         cli.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(" because")[0]).Should()

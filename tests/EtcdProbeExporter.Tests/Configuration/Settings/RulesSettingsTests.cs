@@ -53,7 +53,7 @@ public sealed class RulesSettingsTests
     {
         var flags = new Flags { { "--rules.values", "/site.yml" } };
 
-        var cluster = new ConfigurationLoader(flags, _ => null, _ => "EtcdCertificateExpiring.page: 7d").Load().SingleCluster();
+        var cluster = new ConfigurationLoader(flags, _ => null, (_, _) => "EtcdCertificateExpiring.page: 7d").Load().SingleCluster();
 
         cluster.Rules.CertificatePage.Should().Be(new CertificatePageThreshold(TimeSpan.FromDays(7), LifetimeShare: 0.1));
     }
@@ -62,7 +62,7 @@ public sealed class RulesSettingsTests
     public void Reload_detects_a_change_in_the_values_file()
     {
         var values = "EtcdWalFsyncSlow.page: 1s";
-        var loader = new ConfigurationLoader(new Flags { { "--rules.values", "/site.yml" } }, _ => null, _ => values);
+        var loader = new ConfigurationLoader(new Flags { { "--rules.values", "/site.yml" } }, _ => null, (_, _) => values);
         var before = loader.Load().SingleCluster();
 
         values = "EtcdWalFsyncSlow.page: 2s";

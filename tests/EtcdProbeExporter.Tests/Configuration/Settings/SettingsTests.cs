@@ -156,7 +156,7 @@ public sealed class SettingsTests
     {
         var setting = SettingSamples.FindSetting(name);
         var yaml = BuildInputs((setting, setting.Path!, SettingSamples.For(setting).Valid!)).Yaml;
-        var loader = new ConfigurationLoader(new Flags { { "--config.file", TestConfigurationLoader.Path } }, _ => null, path =>
+        var loader = new ConfigurationLoader(new Flags { { "--config.file", TestConfigurationLoader.Path } }, _ => null, (path, _) =>
             TestConfigurationLoader.CreateFileReader(yaml)(path));
         var before = loader.Load();
         yaml = BuildInputs((setting, setting.Path!, SettingSamples.For(setting).OtherValid!)).Yaml;

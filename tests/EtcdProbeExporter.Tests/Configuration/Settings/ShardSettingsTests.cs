@@ -62,12 +62,13 @@ public sealed class ShardSettingsTests
     [InlineData("--shard 0 --total-shards 3", 0, "check Table b:1", "")]
     [InlineData("--shard 1 --total-shards 3", 2, null, "error: shard 1 of 3 has no clusters to check\n")]
     public async Task Check_is_limited_to_a_shard_only_by_the_flags(string flags, int exitCode, string? called, string error) =>
-        (await CliRun.RunAsync($"check --config.file c.yml {flags}", readFile: _ => TwoClusters)).Should()
+        (await CliRun.RunAsync($"check --config.file c.yml {flags}", readFile: (_, _) => TwoClusters)).Should()
             .Be(new CliRun(exitCode, "", error, called));
 
     [Fact]
     public async Task Check_config_prints_the_shard_and_its_clusters() =>
-        (await CliRun.RunAsync("check-config --config.file c.yml --shard 2 --total-shards 3", readFile: _ => TwoClusters)).Output.Should()
+        (await CliRun.RunAsync("check-config --config.file c.yml --shard 2 --total-shards 3", readFile: (_, _) => TwoClusters))
+            .Output.Should()
             .Contain("# --shard=2\n# --total-shards=3\n").And.Contain("name: a\n").And.NotContain("name: b\n");
 
     private static Flags CreateFlags(string shard) => new() { { "--shard", shard }, { "--total-shards", "3" } };
