@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Configuration;
 
@@ -21,17 +22,13 @@ internal sealed record ShardConfiguration
     public bool Owns(string cluster) => GetOwner(cluster) == Ordinal;
 
     /// <summary>Returns the ordinal of the shard that probes the cluster with this name.</summary>
-    public int GetOwner(string cluster) => JumpHash(Fnv1a(cluster), Total);
+    public int GetOwner(string cluster) => JumpHash(Fnv1a.Hash64(Encoding.UTF8.GetBytes(cluster)), Total);
 
     /// <summary>Names the shard that a cluster name is assigned to. Returns null if that is this shard, or if there is no name.</summary>
     public string? DescribeOtherOwner(string? cluster) => cluster is null || Owns(cluster) ? null
         : $"this exporter is {this}, and that cluster name is assigned to shard {GetOwner(cluster)}";
 
     public override string ToString() => $"shard {Ordinal} of {Total}";
-
-    /// <summary>Computes the 64-bit FNV-1a hash of the UTF-8 bytes. String.GetHashCode differs between processes.</summary>
-    private static ulong Fnv1a(string text) =>
-        Encoding.UTF8.GetBytes(text).Aggregate(14695981039346656037UL, (hash, octet) => unchecked((hash ^ octet) * 1099511628211UL));
 
     /// <summary>
     /// Implements "A Fast, Minimal Memory, Consistent Hash Algorithm" by Lamping and Veach (arXiv:1406.2294). Going from n to n + 1 buckets

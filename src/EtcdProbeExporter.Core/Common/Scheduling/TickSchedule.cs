@@ -38,11 +38,7 @@ internal readonly record struct TickSchedule(Instant FirstDueAt, TimeSpan Interv
     /// </summary>
     public static double ComputePhase(string text)
     {
-        var hash = 2166136261u;
-        foreach (var b in Encoding.UTF8.GetBytes(text))
-        {
-            hash = (hash ^ b) * 16777619u;
-        }
+        var hash = Fnv1a.Hash32(Encoding.UTF8.GetBytes(text));
 
         // Endpoints differ in their last bytes, which barely affect FNV's high bits, so apply the MurmurHash3 finalizer.
         hash ^= hash >> 16;

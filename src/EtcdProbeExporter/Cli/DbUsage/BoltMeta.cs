@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Cli.DbUsage;
 
@@ -57,7 +58,7 @@ internal sealed record BoltMeta(int PageSize, ulong RootPage, int PageCount, ulo
         var magic = BinaryPrimitives.ReadUInt32LittleEndian(fields);
         var version = BinaryPrimitives.ReadUInt32LittleEndian(fields[4..]);
         var checksum = BinaryPrimitives.ReadUInt64LittleEndian(fields[ChecksumOffset..]);
-        if (magic != Magic || version != FormatVersion || checksum != ComputeFnv1a(fields[..ChecksumOffset]))
+        if (magic != Magic || version != FormatVersion || checksum != Fnv1a.Hash64(fields[..ChecksumOffset]))
         {
             return null;
         }
@@ -68,17 +69,6 @@ internal sealed record BoltMeta(int PageSize, ulong RootPage, int PageCount, ulo
         var transaction = BinaryPrimitives.ReadUInt64LittleEndian(fields[48..]);
         var isPlausible = pageSize is >= MinPageSize and <= MaxPageSize && pageCount <= int.MaxValue;
         return isPlausible ? new BoltMeta(pageSize, rootPage, (int)pageCount, transaction) : null;
-    }
-
-    private static ulong ComputeFnv1a(ReadOnlySpan<byte> bytes)
-    {
-        var hash = 14695981039346656037;
-        foreach (var value in bytes)
-        {
-            hash = unchecked((hash ^ value) * 1099511628211);
-        }
-
-        return hash;
     }
 
     private static string DescribeInvalidFile(ReadOnlySpan<byte> start, int length) => start switch
