@@ -14,7 +14,7 @@ usage() {
 usage: ./eng/demo.sh [--fault FAULT] [--prometheus] [--duration SECONDS]
 
   --fault degraded-disks  delay fdatasync by 600 ms on the leader and 40 ms on the followers
-  --fault hung-disk       block the leader's fdatasync; writes through it fail (alias: slow-disk)
+  --fault hung-disk       block the leader's fdatasync; writes through it fail
   --fault freeze          pause a follower (SIGSTOP); its port stays open but it does not respond
   --fault kill            kill a follower (SIGKILL)
   --prometheus            also run Prometheus and Alertmanager, and print alerts and notifications
@@ -29,7 +29,6 @@ while [ $# -gt 0 ]; do
       fault=${2:-}
       case $fault in
         degraded-disks|hung-disk|freeze|kill) ;;
-        slow-disk) fault=hung-disk ;; # The name in earlier releases.
         *) usage >&2; die "invalid --fault '$fault': expected degraded-disks, hung-disk, freeze or kill" ;;
       esac
       shift 2 ;;

@@ -101,7 +101,7 @@ require_commit() {
 # read_previous_release: sets old_version and old_revision.
 read_previous_release() {
   # shellcheck disable=SC2034 # The caller uses old_version.
-  read -r old_version old_revision < <(grep '^[0-9]' "$root/eng/release/releases.txt" | tr -d '\r' | tail -n 1)
+  read -r old_version old_revision < <(grep '^[0-9]' "$root/eng/release/releases.txt" | tr -d '\r')
   require_commit "$old_revision"
 }
 

@@ -93,12 +93,10 @@ internal static class ApiSchemas
             nonNullable["type"] = types[0]!.DeepClone();
         }
 
-        // Get-only properties cannot be declared required. The excluded ones stay optional because older releases lack them.
+        // Get-only properties cannot be declared required. They are always written.
         if (context.TypeInfo.Properties is [_, ..] properties && properties.All(p => p.Set is null) && node is JsonObject getOnlyObject)
         {
-            var requiredNames = properties.Select(p => p.Name)
-                .Except(["incident", "first_step", "upgrade", "member_metrics", "member_metrics_error", "alerts_if_lasting"]);
-            getOnlyObject["required"] = new JsonArray([.. requiredNames.Select(required => (JsonNode)required)]);
+            getOnlyObject["required"] = new JsonArray([.. properties.Select(p => (JsonNode)p.Name)]);
         }
 
         if (DefinitionNames.TryGetValue(type, out var name))

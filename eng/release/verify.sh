@@ -18,7 +18,7 @@ read_previous_release
 version=$(eng/release/version.sh)
 eng/release/release.sh check "v$version"
 previous=$(sed -n 's/^## //p' CHANGELOG.md | sed -n 2p)
-[ "$old_version" = "$previous" ] || die "add the previous release, $previous, to the end of eng/release/releases.txt"
+[ "$old_version" = "$previous" ] || die "eng/release/releases.txt must name the previous release, $previous"
 
 product=(src rules 'Directory.*.props' global.json)
 rule_inputs=('rules/*.rules.yml' rules/tests tests/recordings eng/release/releases.txt)

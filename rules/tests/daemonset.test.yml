@@ -16,7 +16,7 @@ tests:
         values: '1x80'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '1x80'
-      - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",state="write_stalled",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+      - series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",kind="other",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x4 1x76'
     alert_rule_test:
       - eval_time: 5m
@@ -39,7 +39,7 @@ tests:
         values: '1x3 stale'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '1x80'
-      - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",state="write_stalled",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+      - series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",kind="other",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x4 1x76'
     alert_rule_test:
       - eval_time: 5m
@@ -66,7 +66,7 @@ tests:
         values: '1x80'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '1x80'
-      - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",state="write_stalled",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+      - series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",kind="other",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x4 1x19 0x56'
     alert_rule_test:
       - eval_time: 5m

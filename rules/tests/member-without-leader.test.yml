@@ -54,7 +54,7 @@ tests:
         eval_time: 9m
         exp_samples:
           - { labels: '{etcd_cluster="voter"}', value: 1 }
-  - name: 'The page has the diagnosed step of an exporter that lists only EtcdEndpointDown'
+  - name: 'The page has the step of a diagnosis that explains it'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x12' }
@@ -62,7 +62,7 @@ tests:
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="a:2379",operation="get",job="any",instance="x:10379"}', values: '0x12' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="x:10379"}', values: '1x12' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="a has no leader.",first_step="Repair the peer connection.",job="any",instance="x:10379"}', values: '3x12' }
-      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="a has no leader.",alert="EtcdEndpointDown",subject="a:2379",job="any",instance="x:10379"}', values: '1x12' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="a has no leader.",alert="EtcdEndpointNoLeader",subject="a:2379",job="any",instance="x:10379"}', values: '1x12' }
     alert_rule_test:
       - eval_time: 2m
         alertname: EtcdEndpointNoLeader

@@ -108,19 +108,6 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 5m
         alertname: EtcdEndpointWriteStalled
-  - name: 'The state pages only with an exporter before 1.2, which does not report the kind of a stall'
-    interval: 15s
-    input_series:
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="older:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="older:2379",state="apply_stalled",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="current:2379",job="any",instance="y:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="current:2379",state="apply_stalled",job="any",instance="y:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="current:2379",kind="defragmentation",job="any",instance="y:10379"}', values: '1+15x32' }
-    promql_expr_test:
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdEndpointWriteStalled"}[1d]))'
-        eval_time: 1m
-        exp_samples:
-          - { labels: '{node="older"}', value: 1 }
   - name: 'A member without a leader warns if the exporter cannot tell whether the cluster has one'
     interval: 15s
     input_series:

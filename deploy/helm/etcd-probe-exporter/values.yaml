@@ -93,10 +93,9 @@ image:
   # The chart of a release defaults to the registry of its image. Without a registry the image is never pulled, so the nodes must have it.
   registry: ""
   repository: etcd-probe-exporter
-  # Defaults to the chart's appVersion. If the tag names an older release, the chart omits the defaults that this release lacks, and rejects
-  # values that need a newer one. The tag 0.1.0 stands for the last build with that version.
+  # Defaults to the chart's appVersion. Pin the image to the chart's own version, because an older one may reject the chart's settings.
   tag: ""
-  # Selects the image instead of the tag. Set the tag to the image's version too, so that the chart knows which settings it accepts.
+  # Selects the image instead of the tag.
   digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []

@@ -147,12 +147,8 @@ internal sealed partial class ClusterCredentials
 
     private static partial class Log
     {
-        public static void ReloadFailed(ILogger logger, string cluster, string error) =>
-            ReloadFailed(logger, cluster, objection: error, error);
-
-        // "objection" is the released name of the error field.
         [LoggerMessage(130, LogLevel.Warning, "credential reload failed; keeping the previous credentials")]
-        private static partial void ReloadFailed(ILogger logger, string cluster, string objection, string error);
+        public static partial void ReloadFailed(ILogger logger, string cluster, string error);
 
         [LoggerMessage(131, LogLevel.Information, "credential files are valid again")]
         public static partial void FilesValidAgain(ILogger logger, string cluster);

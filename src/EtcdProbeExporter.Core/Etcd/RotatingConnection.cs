@@ -324,11 +324,7 @@ internal sealed partial class RotatingConnection : IDisposable
 
     private static partial class Log
     {
-        public static void ValidationFailed(ILogger logger, string endpoint, string cluster, string error) =>
-            ValidationFailed(logger, endpoint, cluster, why: error, error);
-
-        // "why" is the released name of the error field.
         [LoggerMessage(101, LogLevel.Warning, "new connection failed validation; keeping the current connection")]
-        private static partial void ValidationFailed(ILogger logger, string endpoint, string cluster, string why, string error);
+        public static partial void ValidationFailed(ILogger logger, string endpoint, string cluster, string error);
     }
 }

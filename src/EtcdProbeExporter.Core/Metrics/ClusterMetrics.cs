@@ -34,8 +34,7 @@ internal static class ClusterMetrics
                 + "in_flight: the previous probe was still running. "
                 + "alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
                 + "quota_guard: the write was suppressed because the database is close to its quota. "
-                + "paused: the exporter was overloaded or paused, so the probe was not started or its result was discarded. "
-                + "slow_writes: unused, always 0.",
+                + "paused: the exporter was overloaded or paused, so the probe was not started or its result was discarded.",
             [Label.Operation, Label.Reason],
             ProbeCounters.Skipped)
         .Histogram(

@@ -49,7 +49,4 @@ internal enum SkipReason
     /// exporter rather than in etcd, so neither the latency nor a timeout is reliable.
     /// </summary>
     Paused,
-
-    /// <summary>Never reported. The label value is public, so its series are still exported with the value 0.</summary>
-    SlowWrites,
 }

@@ -124,11 +124,7 @@ internal static partial class ExporterHost
         [LoggerMessage(203, LogLevel.Critical, "failed to listen")]
         public static partial void ListenFailed(ILogger logger, string error);
 
-        public static void InvalidConfiguration(ILogger logger, string error) =>
-            InvalidConfiguration(logger, objection: error, error);
-
-        // "objection" is the released name of the error field.
         [LoggerMessage(204, LogLevel.Critical, "invalid config")]
-        private static partial void InvalidConfiguration(ILogger logger, string objection, string error);
+        public static partial void InvalidConfiguration(ILogger logger, string error);
     }
 }

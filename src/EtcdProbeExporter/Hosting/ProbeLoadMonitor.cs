@@ -34,7 +34,7 @@ internal sealed partial class ProbeLoadMonitor(
         var warning = ProbeLoadEstimator.GetOverloadWarning(clusters, environment.ProcessorCount);
         if (warning is not null && warning != _lastWarning)
         {
-            Log.Overloaded(_logger, objection: warning, error: warning);
+            Log.Overloaded(_logger, warning);
         }
 
         _lastWarning = warning;
@@ -42,8 +42,7 @@ internal sealed partial class ProbeLoadMonitor(
 
     private static partial class Log
     {
-        // "objection" is the released name of the error field.
         [LoggerMessage(207, LogLevel.Warning, "probe load exceeds exporter capacity")]
-        public static partial void Overloaded(ILogger logger, string objection, string error);
+        public static partial void Overloaded(ILogger logger, string error);
     }
 }

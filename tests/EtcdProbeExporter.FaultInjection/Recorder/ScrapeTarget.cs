@@ -11,12 +11,12 @@ namespace EtcdProbeExporter.FaultInjection.Recorder;
 internal sealed partial class ScrapeTarget(string name, string address, int position, string labels)
 {
     /// <summary>
-    /// Only the metrics that the rules use are recorded, to keep the files small. That includes the released rules, so that they can be
-    /// compared with today's on the same data.
+    /// Only the metrics that the rules use are recorded, to keep the files small. That includes the previous release's rules, so that
+    /// they can be compared with today's on the same data.
     /// </summary>
     public static readonly HashSet<string> RuleMetrics =
     [
-        .. EarlierRelease.All.Where(release => release.IsStable).SelectMany(release => release.ReadRules()).Select(file => file.Content)
+        .. PreviousRelease.ReadRules().Select(file => file.Content)
             .Concat(Directory.GetFiles(RuleFiles.RulesDirectory, "*.rules.yml").Select(File.ReadAllText))
             .SelectMany(rules => Regex.Matches(rules, @"\w+").Select(word => word.Value)),
     ];

@@ -76,24 +76,8 @@ public sealed class PageGroupingTests
     [HistoryTheory("prometheus-alertmanager")]
     [InlineData("rules/alertmanager.yml")]
     [InlineData("deploy/helm/examples/kube-prometheus-stack.yaml")]
-    public async Task Each_kind_of_problem_rings_with_the_route_of_the_previous_release(string file)
-    {
-        var routes = FindRoutes(EarlierRelease.Previous.ReadFile(file));
-
-        await Task.WhenAll(AssertGroupsAsync(routes, Groups), AssertPairsAsync(routes));
-    }
-
-    [HistoryTheory("prometheus-alertmanager")]
-    [InlineData("rules/alertmanager.yml")]
-    [InlineData("deploy/helm/examples/kube-prometheus-stack.yaml")]
-    public async Task Route_that_lists_alert_names_keeps_its_four_groups(string file)
-    {
-        var release = EarlierRelease.All.Single(one => one.Version == "1.8.0");
-
-        await AssertGroupsAsync(
-            FindRoutes(release.ReadFile(file)),
-            [Slowness, [.. Certificate, .. RunningOut], [.. Others, .. Exporter], [.. Outages, .. Data]]);
-    }
+    public async Task Each_kind_of_problem_rings_with_the_route_of_the_previous_release(string file) =>
+        await AssertRoutesAsync(FindRoutes(PreviousRelease.ReadFile(file)));
 
     [Fact]
     [Trait("Run", "quick")]
@@ -178,7 +162,7 @@ public sealed class PageGroupingTests
             .BeEquivalentTo<string[]>([SlowDiskWarnings, DeadMemberWarnings, .. separate]);
     }
 
-    /// <summary>Older rules, and an edited copy of an older minimal.yml, have no etcd_problem label.</summary>
+    /// <summary>An edited copy of the rules can lack the etcd_problem label.</summary>
     private static async Task AssertUnlabeledAlertsAsync(JsonNode routes)
     {
         await using var inbox = await NotificationInbox.StartAsync();

@@ -22,10 +22,7 @@ public sealed class PersistentSlowDiskTests
         await Condition.ThroughoutAsync(
             TimeSpan.FromSeconds(72), async () => (await exporter.ScrapeAsync()).ClusterMetric("writable").Should().Be(1));
         var before = await exporter.ScrapeAsync();
-        var after = await exporter.EventuallyAsync(
-            s => s.ClusterAttempts("put") >= before.ClusterAttempts("put") + 2, "cluster puts are still sent");
-        after.Text.Samples("etcd_probe_skipped_total").Concat(after.Text.Samples("etcd_probe_cluster_skipped_total"))
-            .Where(s => s.Has(("reason", "slow_writes"))).Select(s => s.Value).Should().Equal(0, 0, 0, 0);
+        await exporter.EventuallyAsync(s => s.ClusterAttempts("put") >= before.ClusterAttempts("put") + 2, "cluster puts are still sent");
 
         // Without other writers, reads can still succeed while the disks hang, so detection depends on the next put.
         await using var firstHang = await others[0].DelayWalFsyncAsync(TimeSpan.FromMinutes(1));

@@ -11,7 +11,6 @@ namespace EtcdProbeExporter.IntegrationTests.Deploy;
 public sealed class ChartDistributionTests
 {
     private const string Rke2 = "etcd: { distribution: rke2 }\n";
-    private const string Digest = "digest: 'sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef'";
 
     [HelmFact]
     public void SELinux_type_can_read_the_credentials_unless_the_values_choose_one() => new (string Values, string Type)[]
@@ -34,7 +33,7 @@ public sealed class ChartDistributionTests
         (Rke2 + "config: { clusters: [{ endpoints: a:1, probe: { election_timeout: 4s } }] }", 4, "2"),
         ("etcd: { distribution: openshift, probe: { election_timeout: 2500ms } }", 2.5, "1.25"),
         ("etcd: { distribution: openshift }\nprometheusRule: { settings: { profile: slow-disk } }", 1, "1.25"),
-        (Rke2 + "config: { clusters: [{ endpoints: a:1 }] }", 1, "2.5"), (Rke2 + "image: { tag: 0.1.0 }", 1, "2.5"),
+        (Rke2 + "config: { clusters: [{ endpoints: a:1 }] }", 1, "2.5"),
         ("etcd: { distribution: kubeadm, probe: { election_timeout: 3s } }", 3, "0.5"),
         ("etcd: { distribution: kubeadm }\nprometheusRule: { settings: { EtcdWalFsyncSlow: { page: 2s } } }", 1, "2"),
     }.Should().AllSatisfy(test =>
@@ -70,44 +69,12 @@ public sealed class ChartDistributionTests
     });
 
     [HelmFact]
-    public void Image_that_would_reject_the_length_of_a_recurring_stall_does_not_get_it() => new[]
+    public void Rule_profile_applies_to_the_exporter()
     {
-        "prometheusRule: { settings: { profile: slow-disk } }",
-        "prometheusRule: { settings: { EtcdWalFsyncStalled.longer_than: 3s } }\nimage: { tag: 1.9.0 }",
-    }.Should().AllSatisfy(values =>
-        $"{Render(Rke2 + values).Get("ConfigMap")["data"]!["rule-values.yml"]}".Should().NotBeEmpty().And.NotContain("longer_than"));
+        var objects = Render(Rke2 + "prometheusRule: { settings: { profile: slow-disk } }");
 
-    [HelmFact]
-    public void Rule_settings_reach_the_exporter_without_a_flag_or_key_that_an_older_image_rejects()
-    {
-        var plain = Render(Rke2);
-        var tuned = Render(Rke2 + "prometheusRule: { settings: { profile: slow-disk } }");
-
-        RuleValuesLoader.Load(LoadCluster(tuned)).GetNumber("EtcdWalFsyncSlow.ticket").Should().Be(0.1);
-        $"{GetContainer(tuned)["args"]}".Should().Be($"{GetContainer(plain)["args"]}");
-        $"{tuned.Get("ConfigMap")["data"]!["clusters.yml"]}".Should().Be($"{plain.Get("ConfigMap")["data"]!["clusters.yml"]}");
+        RuleValuesLoader.Load(LoadCluster(objects)).GetNumber("EtcdWalFsyncSlow.ticket").Should().Be(0.1);
     }
-
-    [HelmFact]
-    public void Pinned_image_gets_the_default_election_timeout_only_if_its_release_accepts_it() => new (string Image, bool IsSet)[]
-    {
-        ("tag: v0.1.0-amd64", false), ($"tag: 0.1.0, {Digest}", false), ($"tag: 1.0.0, {Digest}", true), ("tag: 1.0.0-rc.1", true),
-        ("tag: main", true), ("tag: 0.0.0-dev", true), ("tag: sha-6c38578", false), ("tag: db5184d9", true), (Digest, true),
-    }.Should().AllSatisfy(test => $"{Render(Rke2 + $"image: {{ {test.Image} }}").Get("ConfigMap")["data"]!["clusters.yml"]}"
-        .Contains("election_timeout", StringComparison.Ordinal).Should().Be(test.IsSet, test.Image));
-
-    [HelmFact]
-    public void Values_that_a_pinned_image_rejects_fail_before_installation() => new (string Tag, string Values, string Error)[]
-    {
-        ("0.1.0", "etcd: { distribution: k3s, probe: { election_timeout: 2s } }", "etcd.probe.election_timeout requires version 1.0.0"),
-        ("1.0.0", Rke2 + "config: { clusters: [{ rules: { profile: slow-disk } }] }", "clusters[0].rules.profile requires version 1.1.0"),
-        ("db5184d9", Rke2 + "config: { clusters: [{ rules: {} }] }", "clusters[0].rules.profile requires version 1.1.0"),
-        ("1.0.0", Rke2 + "extraArgs: [--rules.profile=slow-disk]", "extraArgs: --rules.profile requires version 1.1.0"),
-    }.Should().AllSatisfy(test =>
-    {
-        Helm.Render(test.Values, $"--set=image.tag={test.Tag}").Errors.Should().Contain(test.Error);
-        Helm.Render(test.Values, "--set=image.tag=1.1.0").ExitCode.Should().Be(0);
-    });
 
     [HelmFact]
     public void Talos_1_14_serves_metrics_on_a_separate_port() =>

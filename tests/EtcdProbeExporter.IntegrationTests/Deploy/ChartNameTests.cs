@@ -15,7 +15,7 @@ public sealed class ChartNameTests
             .OnlyHaveUniqueItems().And.AllSatisfy(name => name.Should().MatchRegex("^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$"));
 
     [HelmFact]
-    public void Short_names_of_earlier_chart_versions_are_kept_if_they_identify_the_release() =>
+    public void Names_are_cut_at_40_characters_if_they_still_identify_the_release() =>
         new[] { "prod", "etcd-monitoring-production" }.Select(GetServiceName).Should()
             .Equal("prod-etcd-probe-exporter", "etcd-monitoring-production-etcd-probe-ex");
 

@@ -26,14 +26,6 @@ public sealed class ChartPodTests
             .Be("""{"add":["DAC_READ_SEARCH"],"drop":["ALL"]}""");
     }
 
-    /// <summary>Earlier versions of the chart mounted the whole certificate directory at /pki.</summary>
-    [HelmFact]
-    public void Files_that_the_values_reference_under_pki_are_still_mounted() => GetPod(Helm.TemplateValues(DaemonSet + """
-            config: { clusters: [{ tls: { ca_file: /pki/ca.crt } }] }
-            extraArgs: [--cert=/pki/peer.crt, --key, /pki/peer.key]
-            """)).GetHostMounts().Where(mount => mount.Container.StartsWith("/pki", StringComparison.Ordinal)).Should()
-        .Equal(new[] { "ca.crt", "peer.crt", "peer.key" }.Select(file => ($"/etc/kubernetes/pki/etcd/{file}", $"/pki/{file}")));
-
     [HelmFact]
     public void DaemonSet_runs_as_root_unless_the_values_choose_a_user() => new[]
     {

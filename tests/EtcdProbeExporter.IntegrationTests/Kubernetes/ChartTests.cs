@@ -12,13 +12,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     private const string Registry = "--set=image.registry=registry.example.com";
     private const string NoMonitoring = "--set=prometheusRule.enabled=false,dashboards.enabled=false";
 
-    // Both of these charts have the version 0.1.0.
-    private static readonly EarlierRelease FirstRelease = EarlierRelease.All[0];
-    private static readonly EarlierRelease SecondRelease = EarlierRelease.All[1];
-
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
-
-    public static TheoryData<string> ReleasedVersions { get; } = [.. EarlierRelease.All.Select(release => release.Version).Distinct()];
 
     private KubeApiServer Api => cluster.Server;
 
@@ -27,10 +21,10 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     /// --reuse-values, Helm renders the new templates with the old chart's defaults.
     /// </summary>
     [ReleasedChartTheory]
-    [MemberData(nameof(ReleasedVersions))]
-    public async Task Every_workload_of_a_released_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values(string version)
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Every_workload_of_the_previous_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values(bool reusesValues)
     {
-        var earlier = EarlierRelease.All.Last(release => release.Version == version);
         const string Clusters =
             """--set-json=config={"clusters":[{"name":"kept","endpoints":"a:2379"},{"name":"b","endpoints":"b:2379"}]}""";
         var image = $"registry.example.com/etcd-probe-exporter:{BuildInformation.Current.Version}";
@@ -41,13 +35,14 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
             ("statefulsets", [Clusters, "--set=shards=2,journal.enabled=true", NoMonitoring]),
         })
         {
-            var name = $"{type}-{earlier.Commit}";
+            var name = reusesValues ? $"{type}-reused" : type;
             await Api.CreateNamespaceAsync(name, "privileged");
-            await InstallChartAsync(earlier, "probe", name, values);
-            await Api.WaitForPodAsync(name, $"registry.example.com/etcd-probe-exporter:{version}");
+            await InstallPreviousChartAsync("probe", name, values);
+            await Api.WaitForPodAsync(name, $"registry.example.com/etcd-probe-exporter:{PreviousRelease.Version}");
             var before = await GetIdentitiesAsync(name);
 
-            await HelmAsync(name, "upgrade", "probe", Chart, "--reuse-values");
+            string[] upgradeValues = reusesValues ? ["--reuse-values"] : [Registry, .. values];
+            await HelmAsync(name, ["upgrade", "probe", Chart, .. upgradeValues]);
 
             (await GetIdentitiesAsync(name)).Should().Contain(before, "no object may be renamed or recreated");
             var workload = (await Api.ListAsync($"/apis/apps/v1/namespaces/{name}/{type}")).Single();
@@ -59,23 +54,24 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     }
 
     [ReleasedChartFact]
-    public async Task DaemonSet_upgrades_from_the_released_chart_rolls_back_and_uninstalls()
+    public async Task DaemonSet_upgrades_from_the_released_chart_keeps_its_short_name_rolls_back_and_uninstalls()
     {
-        const string Release = "etcd-monitoring-for-the-production-cluster"; // The released chart cuts this name at 40 characters.
+        const string Release = "etcd-monitoring-for-the-production-cluster";
         await Api.CreateNamespaceAsync("nodes", "privileged");
-        await InstallChartAsync(FirstRelease, Release, "nodes", "--set=etcd.distribution=kubeadm,etcd.probe.interval=10s");
-        await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
+        await InstallPreviousChartAsync(
+            Release, "nodes", $"--set=etcd.distribution=kubeadm,fullnameOverride={Release[..40]},podAnnotations.step=before-upgrade");
+        await Api.WaitForPodAsync("nodes", "before-upgrade");
         var before = await GetIdentitiesAsync("nodes");
 
-        await HelmAsync("nodes", "upgrade", Release, Chart, "--reuse-values");
+        await HelmAsync("nodes", "upgrade", Release, Chart, "--reuse-values", "--set=fullnameOverride=,podAnnotations.step=after-upgrade");
 
-        await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/etc/kubernetes/pki/etcd/healthcheck-client.key\"");
+        await Api.WaitForPodAsync("nodes", "after-upgrade");
         (await GetIdentitiesAsync("nodes")).Should().Contain(before, "no object may be renamed or recreated").And
             .ContainSingle(identity => identity.StartsWith("alertmanagerconfigs/", StringComparison.Ordinal));
 
         await HelmAsync("nodes", "rollback", Release);
 
-        await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
+        await Api.WaitForPodAsync("nodes", "before-upgrade");
         (await GetIdentitiesAsync("nodes")).Should().BeEquivalentTo(before);
 
         await HelmAsync("nodes", "install", Release + "-2", Chart, "--set=etcd.distribution=talos", NoMonitoring);
@@ -87,7 +83,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public async Task Deployment_upgrades_from_the_released_chart_to_all_optional_values_at_the_restricted_level()
     {
         await Api.CreateNamespaceAsync("restricted", "restricted");
-        await InstallChartAsync(FirstRelease, "probe", "restricted", "--set=etcd.endpoints=https://10.90.4.97:2379", NoMonitoring);
+        await InstallPreviousChartAsync("probe", "restricted", "--set=etcd.endpoints=https://10.90.4.97:2379", NoMonitoring);
         await Api.WaitForPodAsync("restricted", "etcd-probe-exporter");
 
         await HelmAsync(
@@ -104,11 +100,10 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     {
         const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
         await Api.CreateNamespaceAsync("watchdog", "restricted");
-        await InstallChartAsync(FirstRelease, "probe", "watchdog", Endpoints);
+        await InstallPreviousChartAsync("probe", "watchdog", Endpoints, "--set=prometheusRule.watchdog=true");
 
-        (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints)).Should().BeTrue("the values are unchanged");
+        (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints)).Should().BeTrue("no value disables it");
         (await UpgradeHasWatchdogAsync("watchdog")).Should().BeTrue("a second upgrade keeps it too");
-        await HelmAsync("watchdog", "rollback", "probe", "1");
         (await UpgradeHasWatchdogAsync("watchdog", "--reuse-values")).Should().BeTrue("the values are reused");
         (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints, "--set=prometheusRule.watchdog=false")).Should().BeFalse();
     }
@@ -118,7 +113,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     {
         const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
         await Api.CreateNamespaceAsync("no-watchdog", "restricted");
-        await InstallChartAsync(SecondRelease, "probe", "no-watchdog", Endpoints);
+        await InstallPreviousChartAsync("probe", "no-watchdog", Endpoints);
 
         (await UpgradeHasWatchdogAsync("no-watchdog")).Should().BeFalse();
         (await UpgradeHasWatchdogAsync("no-watchdog", "--reuse-values", "--set=prometheusRule.watchdog=true")).Should().BeTrue();
@@ -218,13 +213,13 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         return rules.Single().ToJsonString().Contains("\"alert\":\"EtcdProbeWatchdog\"", StringComparison.Ordinal);
     }
 
-    private async Task InstallChartAsync(EarlierRelease earlier, string release, string namespaceName, params string[] values)
+    private async Task InstallPreviousChartAsync(string release, string namespaceName, params string[] values)
     {
         var directory = Directory.CreateTempSubdirectory("etcd-probe-chart-");
         try
         {
             var archive = Path.Combine(directory.FullName, "chart.tgz");
-            earlier.WriteChart(archive);
+            PreviousRelease.WriteChart(archive);
             await HelmAsync(namespaceName, ["install", release, archive, Registry, .. values]);
         }
         finally

@@ -157,7 +157,7 @@ public sealed class DiskStallRuleTests
         {
             foreach (var rules in BothSets)
             {
-                await File.WriteAllTextAsync(previousRules, EarlierRelease.Previous.ReadFile($"rules/{Path.GetFileName(rules)}"));
+                await File.WriteAllTextAsync(previousRules, PreviousRelease.ReadFile($"rules/{Path.GetFileName(rules)}"));
                 foreach (var (scrapes, interval) in setups)
                 {
                     var previous = await FindPagesAsync(scrapes, previousRules, interval);

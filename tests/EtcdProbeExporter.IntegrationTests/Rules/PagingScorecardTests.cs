@@ -18,13 +18,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache cache) : IClassFixture<ReplayCache>, IDisposable
 {
-    /// <summary>The metrics that older exporters lack.</summary>
-    private static readonly Dictionary<string, string> NewerMetrics = new()
-    {
-        ["1.1"] = "endpoint_write_stall_seconds|cluster_diagnosis_explains|cluster_exporter_misconfigured",
-        ["1.0"] = "endpoint_(write_)?stall_seconds|cluster_(diagnosis_.*|exporter_misconfigured|revision)|target_success_timestamp_seconds",
-    };
-
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("paging-scorecard-");
 
     public static TheoryData<string> Scenarios { get; } = [.. ScorecardRow.All.Select(row => row.Scenario)];
@@ -38,7 +31,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
     ];
 
     public static TheoryData<string> Outages { get; } =
-        [.. ScorecardRow.All.Where(row => row.PagedInEarlierReleases).Select(row => row.Scenario)];
+        [.. ScorecardRow.All.Where(row => row.PagesInPreviousRelease).Select(row => row.Scenario)];
 
     private static bool IsExhaustive => Environment.GetEnvironmentVariable("RULE_TEST_VARIANTS") == "all";
 
@@ -94,20 +87,21 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         ReadPublishedRow(row).Should().EndWith($"| {FormatSlowest(firstPages)} |");
     }
 
-    [ToolTheory(Tools.NewestPromtool)]
+    [HistoryTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Outages))]
-    public async Task Outage_pages_at_most_30s_later_with_an_older_exporter(string scenario)
+    public async Task Outage_pages_on_time_with_only_the_metrics_of_the_previous_release(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
         var recording = row.Load();
+        var reference = PreviousRelease.ReadFile("docs/metrics.md");
+        var series = Deployment.OneExporter.SelectSeries(recording).Where(one => !IsNewMetric(one.Metric));
 
-        foreach (var (version, metrics) in NewerMetrics)
-        {
-            var older = Deployment.OneExporter.SelectSeries(recording)
-                .Where(series => !Regex.IsMatch(series.Metric, $"^etcd_probe_({metrics})$"));
-            (await RecordingReplay.RunAsync(older, recording.Duration, await GetRulesAsync(Deployment.OneExporter))).Should()
-                .Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds + 30, $"the exporter is {version}");
-        }
+        var alerts = await RecordingReplay.RunAsync(series, recording.Duration, await GetRulesAsync(Deployment.OneExporter));
+
+        alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds);
+
+        bool IsNewMetric(string metric) => metric.StartsWith("etcd_probe_", StringComparison.Ordinal)
+            && !reference.Contains($"`{Regex.Replace(metric, "_(bucket|count|sum)$", "")}`", StringComparison.Ordinal);
     }
 
     [ToolTheory(Tools.NewestPromtool)]
@@ -195,7 +189,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
     public async Task Rules_of_the_previous_release_still_page_for_outages_only_and_never_sooner(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        foreach (var (name, content) in EarlierRelease.Previous.ReadRules())
+        foreach (var (name, content) in PreviousRelease.ReadRules())
         {
             await File.WriteAllTextAsync(Path.Combine(_directory.FullName, name), content);
         }
@@ -216,7 +210,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
 
             if (recording.History == TimeSpan.Zero)
             {
-                (previous?.TotalSeconds <= (row.Page?.DeadlineSeconds ?? int.MaxValue)).Should().Be(row.PagesWithPreviousRules);
+                (previous?.TotalSeconds <= (row.Page?.DeadlineSeconds ?? int.MaxValue)).Should().Be(row.PagesInPreviousRelease);
             }
         }
     }

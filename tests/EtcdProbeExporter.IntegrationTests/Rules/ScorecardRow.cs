@@ -89,17 +89,14 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("single-member-returns-empty", "A single member returns without its data after 8s", RolledBack)
         {
             MustNotFire = "^(?!EtcdDataRolledBack)",
-            PagedInEarlierReleases = false,
         },
         new("new-cluster-id", "A single member returns empty, with a new cluster ID", RolledBack)
         {
             MustNotFire = "^(?!EtcdDataRolledBack)",
-            PagedInEarlierReleases = false,
         },
         new("three-return-empty", "Three members return without their data after 8s", RolledBack)
         {
             MustNotFire = "^(?!EtcdDataRolledBack)",
-            PagedInEarlierReleases = false,
         },
         new(
             "single-member-keeps-crashing",
@@ -130,7 +127,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             MustNotFire = DiskAlert,
             Exceptions = { [Deployment.WithoutMemberMetrics] = new("EtcdEndpointNoLeader", 90, "peer connection", ChangesMember) },
-            PagedInEarlierReleases = false,
         },
         new(
             "new-connections-dropped",
@@ -140,7 +136,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             // Every exporter must have seen the failure, and the slow one takes longer to confirm it.
             Exceptions = { [Deployment.WithSlowExporter] = NewConnectionsFail with { DeadlineSeconds = 195 } },
             OtherPages = [],
-            PagedInEarlierReleases = false,
         },
         new("exporters-die", "All exporters die, and the members' metrics stop with them", NotMonitored)
         {
@@ -254,11 +249,8 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>The alert that must page with rules/minimal.yml.</summary>
     public string? MinimalPage { get; init; } = Page?.Alert;
 
-    /// <summary>Whether the scenario also pages with an older exporter.</summary>
-    public bool PagedInEarlierReleases { get; init; } = Page is not null;
-
-    /// <summary>Whether the scenario also pages with the rules of the previous release.</summary>
-    public bool PagesWithPreviousRules { get; init; } = Page is not null;
+    /// <summary>Whether the scenario also pages with the rules, and with the exporter, of the previous release.</summary>
+    public bool PagesInPreviousRelease { get; init; } = Page is not null;
 
     public string? MustWarn { get; init; }
 

@@ -41,7 +41,7 @@ public sealed class NodeFactAttribute(params string[] requirements) : RootFactAt
 /// <summary>A fact that also needs etcd and the Kubernetes binaries.</summary>
 public class KubernetesFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Kubernetes, .. requirements]);
 
-/// <summary>A fact that also needs the commit of each <see cref="EarlierRelease"/>.</summary>
+/// <summary>A fact that also needs the commit of the <see cref="PreviousRelease"/>.</summary>
 public sealed class HistoryFactAttribute : ToolFactAttribute
 {
     public HistoryFactAttribute(params string[] requirements)
@@ -49,8 +49,7 @@ public sealed class HistoryFactAttribute : ToolFactAttribute
     {
         if (Skip is null && Tools.Find("git") is not null)
         {
-            var errors = EarlierRelease.All.Select(release => release.FindHistoryError());
-            Skip = ExceptInCi(errors.FirstOrDefault(error => error is not null));
+            Skip = ExceptInCi(PreviousRelease.FindHistoryError());
         }
     }
 }
@@ -61,7 +60,7 @@ public sealed class HistoryTheoryAttribute : ToolTheoryAttribute
     public HistoryTheoryAttribute(params string[] requirements) => Skip = new HistoryFactAttribute(requirements).Skip;
 }
 
-/// <summary>A fact that needs Kubernetes and the charts of earlier releases.</summary>
+/// <summary>A fact that needs Kubernetes and the chart of the previous release.</summary>
 public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
 {
     public ReleasedChartFactAttribute() => Skip ??= new HistoryFactAttribute().Skip;

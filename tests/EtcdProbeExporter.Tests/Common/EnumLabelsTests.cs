@@ -31,7 +31,7 @@ public sealed class EnumLabelsTests
 
     [Fact]
     public void Skip_reason_labels_are_stable() =>
-        JoinLabels<SkipReason>().Should().Be("in_flight quota_guard alarm paused slow_writes");
+        JoinLabels<SkipReason>().Should().Be("in_flight quota_guard alarm paused");
 
     [Fact]
     public void Endpoint_kind_labels_are_stable() => JoinLabels<EndpointKind>().Should().Be("member gateway proxy compatible");

@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
@@ -22,15 +20,6 @@ public sealed class ChartFilesTests
         JsonNode.Parse(Read("values.schema.json"))!["properties"]!["etcd"]!["properties"]!["distribution"]!["enum"]!.AsArray()
             .Select(name => $"{name}").Should()
             .BeEquivalentTo(Yaml.ParseDocuments(Read("files/distributions.yaml")).Single().AsObject().Select(row => row.Key).Append(""));
-
-    /// <summary>The chart needs the release of every setting to keep newer ones away from a pinned image.</summary>
-    [Fact]
-    public void Versions_table_lists_every_key_and_flag_once() =>
-        Yaml.ParseDocuments(Read("files/versions.yaml")).Single().AsObject().SelectMany(release => release.Value!.AsArray())
-            .Select(name => $"{name}").Where(name => RuleSettings.All.All(setting => setting.Key != name))
-            .Should().BeEquivalentTo(SettingCatalog.All.Where(setting => !setting.IsCheckOnly)
-                .SelectMany(setting => setting.Flags.Where(flag => flag.StartsWith("--", StringComparison.Ordinal)).Append(setting.Path))
-                .OfType<string>());
 
     private static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter", file));
 }

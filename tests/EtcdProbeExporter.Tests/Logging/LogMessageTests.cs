@@ -33,7 +33,7 @@ public sealed class LogMessageTests
     {
         string[] expected =
         [
-            "101: endpoint cluster why error",
+            "101: endpoint cluster error",
             "102: operation endpoint cluster reason detail",
             "103: operation endpoint cluster",
             "104: operation cluster reason detail",
@@ -51,7 +51,7 @@ public sealed class LogMessageTests
             "116: endpoint cluster",
             "117: endpoint cluster explanation",
             "118: endpoint cluster what",
-            "119: prefix endpoint cluster why error",
+            "119: prefix endpoint cluster error",
             "120: endpoint cluster",
             "121: cluster most left",
             "122: cluster history_bytes quota_bytes",
@@ -59,7 +59,7 @@ public sealed class LogMessageTests
             "124: endpoint cluster error",
             "125: cluster what",
             "126: cluster what",
-            "130: cluster objection error",
+            "130: cluster error",
             "131: cluster",
             "132: cluster",
             "133: cluster",
@@ -67,10 +67,10 @@ public sealed class LogMessageTests
             "200: warning",
             "202: address endpoints clusters",
             "203: error",
-            "204: objection error",
+            "204: error",
             "205: clusters",
             "206: error",
-            "207: objection error",
+            "207: error",
             "208: shard shards clusters",
             "210:",
             "211: error",
@@ -81,8 +81,8 @@ public sealed class LogMessageTests
             "302: where what times type error",
             "401: error",
             "402: lost",
-            "411: folder error path",
-            "412: folder path",
+            "411: path error",
+            "412: path",
         ];
 
         Messages.Select(m => string.Join(' ', FieldsWrittenBy(m.Method).Prepend($"{m.Event.EventId}:"))).Should().Equal(expected);

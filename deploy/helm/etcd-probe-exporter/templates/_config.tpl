@@ -1,17 +1,3 @@
-{{- /*
-The files under /pki that the values refer to, separated by spaces. Older versions of the chart mounted the node's whole certificate
-directory there.
-*/}}
-{{- define "exporter.pkiFiles" -}}
-{{- $files := list }}
-{{- range regexFindAll `["= ]/pki/[\w.-]+"` (toJson (list .Values.config .Values.extraArgs .Values.extraEnv)) -1 }}
-  {{- $file := trimSuffix `"` . | base }}
-  {{- if hasSuffix "ca.key" $file }}{{ fail (printf "/pki/%s is the private key of a CA, which the chart does not mount. Use the client key" $file) }}{{ end }}
-  {{- $files = append $files $file }}
-{{- end }}
-{{- $files | uniq | sortAlpha | join " " }}
-{{- end }}
-
 {{- /* The exporter's configuration file. */}}
 {{- define "exporter.config" -}}
 {{- $etcd := .Values.etcd }}
@@ -36,9 +22,7 @@ directory there.
   {{- end }}
   {{- $probe := deepCopy (default dict $etcd.probe) }}
   {{- if and $distribution.electionTimeout (not $probe.election_timeout) }}
-    {{- if include "exporter.canAddDefault" (list . "probe.election_timeout") }}
-      {{- $_ := set $probe "election_timeout" $distribution.electionTimeout }}
-    {{- end }}
+    {{- $_ := set $probe "election_timeout" $distribution.electionTimeout }}
   {{- end }}
   {{- with $probe }}{{ $_ := set $cluster "probe" . }}{{ end }}
   {{- with default $distribution.metricsUrl $etcd.metricsUrl }}{{ $_ := set $cluster "metrics_url" . }}{{ end }}

@@ -41,8 +41,8 @@ that appends up to 11 more, and a label value is limited to 63.
 {{- end }}
 
 {{- /*
-The name of the resources. Older versions of the chart cut every name at 40 characters. That short name stays in use if the release
-already has it, or if it is valid and still identifies the release. Otherwise, the name is kept whole or made unique with a hash.
+The name of the resources. It is cut at 40 characters if the release already has that short name, or if the short name is valid and still
+identifies the release. Otherwise, the name is kept whole or made unique with a hash.
 */}}
 {{- define "exporter.fullname" -}}
 {{- if not (hasKey . "exporterFullname") }}

@@ -113,14 +113,13 @@ settings and rule templates, and a test compares the result with the output of t
 {{- end }}
 
 {{- /*
-The exporter's rules.values file, which makes its thresholds those of the alerts. It is empty if they already are. It names the profile instead
-of listing its settings, because an older image exits if it gets a setting that it does not know.
+The exporter's rules.values file, which makes its thresholds those of the alerts. It is empty if they already are.
 */}}
 {{- define "exporter.ruleValues" -}}
 {{- $settings := include "exporter.ruleSettings" . | fromJson }}
 {{- $values := dict }}
 {{- range $key, $text := omit $settings.given "scrape_interval" "keep_firing_for" "election_timeout" }}
-  {{- if and (hasKey $settings.numbers $key) (not (include "exporter.requiredVersion" (list $ $key))) }}{{ $_ := set $values $key $text }}{{ end }}
+  {{- if hasKey $settings.numbers $key }}{{ $_ := set $values $key $text }}{{ end }}
 {{- end }}
 {{- if ne $settings.profile "default" }}
   {{- $_ := set $values "profile" $settings.profile }}

@@ -16,10 +16,6 @@
     {{- $path := print $hostFiles.directory "/" $file }}
     {{- $volumes = append $volumes (dict "name" (print "etcd-" $role) "mountPath" $path "source" (dict "hostPath" (dict "path" $path "type" $hostFiles.type))) }}
   {{- end }}
-  {{- range $index, $file := include "exporter.pkiFiles" . | splitList " " | compact }}
-    {{- $source := dict "hostPath" (dict "path" (print $hostFiles.directory "/" $file) "type" $hostFiles.type) }}
-    {{- $volumes = append $volumes (dict "name" (print "pki-" $index) "mountPath" (print "/pki/" $file) "source" $source) }}
-  {{- end }}
 {{- end }}
 {{- $secrets := dict "tls" (include "exporter.tlsSecret" .) "auth" (.Values.etcd.auth).existingSecret "web-tls" $web.tlsSecret }}
 {{- if include "exporter.webConfig" . }}{{ $_ := set $secrets "web-config" (print $name "-web-config") }}{{ end }}
@@ -209,7 +205,7 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             {{- end }}
             {{- if $ruleValues }}
-            - name: ETCD_PROBE_RULES_VALUES # unlike a flag, older images ignore it, and "kubectl exec" inherits it
+            - name: ETCD_PROBE_RULES_VALUES # "kubectl exec" inherits a variable, but not a flag
               value: /config/rule-values.yml
             {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}

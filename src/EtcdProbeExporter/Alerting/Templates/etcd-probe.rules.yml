@@ -294,15 +294,12 @@ groups:
       #                    exporter can write to the cluster, because all puts wait during an election.
       #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
       #                    This kind does not page.
-      # The third operand is for exporters before 1.2, which lack this metric.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
             (
               etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind=~"disk|apply|other|recurring"} > 0
                 or etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
-                or etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"} == 1
-                  unless on (${series_labels}) etcd_probe_endpoint_write_stall_seconds{${probe_selector}}
             ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
           )
@@ -734,7 +731,7 @@ groups:
           summary: etcd member accepts clients but has no leader.
           description: >-
             ${endpoint} has had no leader for ${for}. Requests through it fail, while the rest of the cluster works.
-            Do now: ${endpoint_down_step_or}${do_now}{{ end }}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: look
         first_steps:

@@ -144,12 +144,6 @@ diagnosed_step_or_check: '${diagnosed_step_or}Run etcd-probe-exporter check.{{ e
 explained_step_or_check: '${explained_step_or}Run etcd-probe-exporter check.{{ end }}'
 member_step_or_check: '${member_step_or}Run etcd-probe-exporter check.{{ end }}'
 
-# The step that EtcdEndpointDown would give for the member. Exporters before 1.8 list only that alert for a member without a leader.
-endpoint_down_step_or: >-
-  {{ range printf "${current_diagnosis} and on (instance, etcd_cluster, diagnosis)
-  last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdEndpointDown',subject=%q}[2m])" ${cluster_values}
-  (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}
-
 # Follows an own step that moves the leadership or clients. No diagnosis replaces that step if the exporter has restarted since it saw the data
 # differ, or if the step for the data is unsafe in an alert with a long hold. The alert about the data arrives in another notification.
 unless_data_differs: Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.

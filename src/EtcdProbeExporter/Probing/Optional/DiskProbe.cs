@@ -152,19 +152,11 @@ internal sealed partial class DiskProbe(
 
     private static partial class Log
     {
-        public static void ProbeFailed(ILogger logger, string path, string error) =>
-            ProbeFailed(logger, folder: path, error, path);
-
-        // "folder" is the released name of the path field.
         [LoggerMessage(411, LogLevel.Warning, "disk probe failed")]
-        private static partial void ProbeFailed(ILogger logger, string folder, string error, string path);
+        public static partial void ProbeFailed(ILogger logger, string path, string error);
 
-        public static void ProbeRecovered(ILogger logger, string path) =>
-            ProbeRecovered(logger, folder: path, path);
-
-        // "folder" is the released name of the path field.
         [LoggerMessage(412, LogLevel.Information, "disk probe recovered")]
-        private static partial void ProbeRecovered(ILogger logger, string folder, string path);
+        public static partial void ProbeRecovered(ILogger logger, string path);
     }
 }
 

@@ -199,13 +199,8 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
 
     private static partial class Log
     {
-        public static void RangeReadsFailed(ILogger logger, string prefix, string endpoint, string cluster, string error) =>
-            RangeReadsFailed(logger, prefix, endpoint, cluster, why: error, error);
-
-        // "why" is the released name of the error field.
         [LoggerMessage(119, LogLevel.Warning, "range reads failed; watch delay under read load is not measured")]
-        private static partial void RangeReadsFailed(
-            ILogger logger, string prefix, string endpoint, string cluster, string why, string error);
+        public static partial void RangeReadsFailed(ILogger logger, string prefix, string endpoint, string cluster, string error);
     }
 }
 

@@ -12,7 +12,7 @@ internal sealed record IncidentsDocument
     [Description("Incidents in the order in which they began. An open incident has no end time.")]
     public required IReadOnlyList<Incident> Incidents { get; init; }
 
-    [Description("For each cluster, the period for which all incidents are retained. Omitted by older releases.")]
+    [Description("For each cluster, the period for which all incidents are retained.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Coverage>? Coverage { get; init; }
 

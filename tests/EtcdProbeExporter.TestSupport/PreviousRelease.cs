@@ -2,52 +2,52 @@ using System.Diagnostics;
 
 namespace EtcdProbeExporter.TestSupport;
 
-/// <summary>A release that <see cref="ListPath"/> names. Its files come from the Git history.</summary>
-internal sealed record EarlierRelease(string Version, string Commit)
+/// <summary>The release that <see cref="ReleasePath"/> names. Its files come from the Git history.</summary>
+internal static class PreviousRelease
 {
-    public const string ListPath = "eng/release/releases.txt";
+    private const string ReleasePath = "eng/release/releases.txt";
 
-    /// <summary>The releases, oldest first.</summary>
-    public static IReadOnlyList<EarlierRelease> All { get; } =
-    [
-        .. File.ReadLines(Path.Combine(Repository.Root, ListPath))
-            .Where(line => !string.IsNullOrWhiteSpace(line) && !line.StartsWith('#'))
-            .Select(Parse),
-    ];
+    private static readonly (string Version, string Commit) Release = ReadRelease();
 
-    public static EarlierRelease Previous => All[^1];
+    public static string Version => Release.Version;
 
-    public bool IsStable => !Version.StartsWith("0.", StringComparison.Ordinal);
+    private static string Commit => Release.Commit;
 
     /// <summary>Returns what to change if this copy of the repository lacks the commit, or null if it has the commit.</summary>
-    public string? FindHistoryError()
+    public static string? FindHistoryError()
     {
         if (RunGit("cat-file", "-e", $"{Commit}^{{commit}}").ExitCode == 0)
         {
             return null;
         }
 
-        return $"this copy lacks commit {Commit} of release {Version}; fetch the history, or correct {ListPath} "
+        return $"this copy lacks commit {Commit} of release {Version}; fetch the history, or correct {ReleasePath} "
             + "(see 'Git history' in docs/testing.md)";
     }
 
     /// <summary>Reads the files of the full rule set.</summary>
-    public IEnumerable<(string Name, string Content)> ReadRules() =>
+    public static IEnumerable<(string Name, string Content)> ReadRules() =>
         from path in Directory.GetFiles(RuleFiles.RulesDirectory, "*.rules.yml")
         let name = Path.GetFileName(path)
         select (name, ReadFile($"rules/{name}"));
 
     /// <summary>Reads a file by its path from the root of the repository.</summary>
-    public string ReadFile(string path) => ReadHistory("show", $"{Commit}:{path}");
+    public static string ReadFile(string path) => ReadHistory("show", $"{Commit}:{path}");
 
     /// <summary>Writes the Helm chart to a <c>.tgz</c> file.</summary>
-    public void WriteChart(string archive) =>
+    public static void WriteChart(string archive) =>
         ReadHistory("archive", "--prefix=chart/", "--output", archive, $"{Commit}:deploy/helm/etcd-probe-exporter");
 
-    private static EarlierRelease Parse(string line) =>
-        line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries) is [var version, var commit]
-            ? new EarlierRelease(version, commit)
-            : throw new FormatException($"{ListPath}: expected a version and a commit, but found '{line}'");
+    private static (string Version, string Commit) ReadRelease()
+    {
+        var fields = File.ReadLines(Path.Combine(Repository.Root, ReleasePath))
+            .Where(line => !line.StartsWith('#'))
+            .SelectMany(line => line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries))
+            .ToList();
+        return fields is [var version, var commit]
+            ? (version, commit)
+            : throw new FormatException($"{ReleasePath}: expected one version and its commit");
+    }
 
     private static (int ExitCode, string Output, string Errors) RunGit(params string[] arguments)
     {
@@ -63,7 +63,7 @@ internal sealed record EarlierRelease(string Version, string Commit)
         return (git.ExitCode, output, errors);
     }
 
-    private string ReadHistory(params string[] arguments)
+    private static string ReadHistory(params string[] arguments)
     {
         var (exitCode, output, errors) = RunGit(arguments);
         return exitCode == 0 ? output : throw new InvalidOperationException(FindHistoryError() ?? errors);
