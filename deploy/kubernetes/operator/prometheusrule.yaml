@@ -710,15 +710,12 @@ spec:
     #                    exporter can write to the cluster, because all puts wait during an election.
     #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
     #                    This kind does not page.
-    # The third operand is for exporters before 1.2, which lack this metric.
     - alert: EtcdEndpointWriteStalled
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
           (
             etcd_probe_endpoint_write_stall_seconds{kind=~"disk|apply|other|recurring"} > 0
               or etcd_probe_endpoint_write_stall_seconds{kind="in_flight"} > 3 and on (etcd_cluster) etcd_probe_cluster_writable == 1
-              or etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"} == 1
-                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds
           ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
         )
@@ -1349,16 +1346,16 @@ spec:
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) has had no leader for 1
           minute. Requests through it fail, while the rest of the cluster works.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
-          last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdEndpointDown',subject=%q}[2m])" $labels.etcd_cluster (or
-          $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Cause not determined. Read the log output of
+          Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
+          last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdEndpointNoLeader',subject=%q}[2m])" $labels.etcd_cluster (or
+          $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}Cause not determined. Read the log output of
           the member for peer connection errors (port 2380) and slow fdatasync. The other members have a leader.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
-          {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
-          last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdEndpointDown',subject=%q}[2m])" $labels.etcd_cluster (or
-          $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}
+          {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
+          last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdEndpointNoLeader',subject=%q}[2m])" $labels.etcd_cluster (or
+          $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}
         runbook_url: >-
           {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
           }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointNoLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter

@@ -33,7 +33,7 @@ route:
         # when that is, and the longer interval keeps them from resolving and reopening the page every minute.
         - matchers: [etcd_problem = slowness]
           group_interval: 5m
-        # Older or edited rules can lack the label. In one group, an acknowledged slow disk would hide an outage.
+        # Edited rules can lack the label. In one group, an acknowledged slow disk would hide an outage.
         - matchers: [etcd_problem = ""]
           group_by: [alertname, etcd_cluster, cluster]
     # The warnings about a slow disk share a ticket, and so do those about a dead member.
