@@ -5,7 +5,8 @@ FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0-resolute-aot AS
 ARG TARGETARCH
 WORKDIR /source
 # Copy the project files first so that source changes do not invalidate the layer with the NuGet packages.
-COPY global.json Directory.Build.props Directory.Packages.props .editorconfig ./
+COPY global.json Directory.Build.props Directory.Packages.props .editorconfig LICENSE ./
+COPY eng/notices eng/notices
 COPY src/EtcdProbeExporter.Core/EtcdProbeExporter.Core.csproj src/EtcdProbeExporter.Core/
 COPY src/EtcdProbeExporter/EtcdProbeExporter.csproj src/EtcdProbeExporter/
 RUN dotnet restore src/EtcdProbeExporter --arch "$TARGETARCH" -p:PublishAot=true --artifacts-path /tmp/restore
@@ -28,6 +29,7 @@ LABEL org.opencontainers.image.title=etcd-probe-exporter \
       org.opencontainers.image.revision=$REVISION
 WORKDIR /app
 COPY --from=build /app ./
+COPY LICENSE ./
 # Disable the .NET diagnostics socket so that the root file system can be read-only.
 ENV DOTNET_EnableDiagnostics=0
 USER $APP_UID

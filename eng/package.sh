@@ -61,10 +61,10 @@ copy_docs() {
   cp -r "$root/docs" "$1/docs"
 }
 
-# debian_package BINARY ARCHITECTURE: builds a Debian package with a systemd service.
+# debian_package DIR ARCHITECTURE: builds a Debian package with a systemd service from the files that eng/publish.sh wrote to DIR.
 debian_package() {
   local tree=$work/debian-$2 from=$root/deploy/debian libc script
-  install -D "$1" "$tree/usr/bin/$name"
+  install -D "$1/$name" "$tree/usr/bin/$name"
   install -D -m 644 "$from/$name.service" "$tree/usr/lib/systemd/system/$name.service"
   install -D -m 644 "$from/$name.default" "$tree/etc/default/$name"
   install -D -m 644 "$from/clusters.yml" "$tree/etc/$name/clusters.yml"
@@ -72,6 +72,7 @@ debian_package() {
   install -D -m 644 "$root/rules/etcd-functions.sh" "$tree/usr/share/$name/etcd-functions.sh"
   install -D -m 644 "$from/lintian-overrides" "$tree/usr/share/lintian/overrides/$name"
   install -D -m 644 "$from/copyright" "$tree/usr/share/doc/$name/copyright"
+  install -m 644 "$1/THIRD-PARTY-NOTICES" "$tree/usr/share/doc/$name"
   install -d "$tree/usr/share/man/man1" "$tree/DEBIAN"
   gzip -9n <"$from/$name.1" >"$tree/usr/share/man/man1/$name.1.gz"
   gzip -9n <"$root/CHANGELOG.md" >"$tree/usr/share/doc/$name/changelog.gz"
@@ -81,7 +82,7 @@ debian_package() {
   (cd "$tree" && find etc -type f -printf '/%p\n' | sort) >"$tree/DEBIAN/conffiles"
   (cd "$tree" && find usr -type f -print0 | sort -z | xargs -0 md5sum) >"$tree/DEBIAN/md5sums"
   # Depend on the newest glibc symbol version that the binary uses. OpenSSL is loaded at run time.
-  libc=$(readelf --version-info "$1" | sed -n 's/.* GLIBC_\(2\.[0-9]*\).*/\1/p' | sort -uV | tail -n 1)
+  libc=$(readelf --version-info "$1/$name" | sed -n 's/.* GLIBC_\(2\.[0-9]*\).*/\1/p' | sort -uV | tail -n 1)
   cat >"$tree/DEBIAN/control" <<C
 Package: $name
 Version: ${version/-/\~}
@@ -101,7 +102,7 @@ C
   report_artifact "${name}_${version}_$2.deb"
 }
 
-# binary_archive NAME: adds the service files, rules and documentation to $work/NAME, which holds the binary, and archives it.
+# binary_archive NAME: adds the service files, rules and documentation to $work/NAME, which eng/publish.sh wrote, and archives it.
 binary_archive() {
   local tree=$work/$1 from=$root/deploy/debian
   mkdir -p "$tree/service"
@@ -163,7 +164,7 @@ if wants deb || wants archive; then
     log_step "building the native binary for $architecture (2 to 3 minutes)"
     archive_name=$name-$version.linux-$architecture
     "$root/eng/publish.sh" "$work/$archive_name" "$architecture"
-    ! wants deb || debian_package "$work/$archive_name/$name" "$architecture"
+    ! wants deb || debian_package "$work/$archive_name" "$architecture"
     ! wants archive || binary_archive "$archive_name"
   done
 fi

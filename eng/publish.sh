@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Publishes the native (AOT) binary for the packages and the container image. Installs a C compiler for linking if there is none.
-# Build output goes to a temporary directory, so other builds in the source tree are not affected.
+# Publishes the native (AOT) binary and its THIRD-PARTY-NOTICES for the packages and the container image. Installs a C compiler for
+# linking if there is none. Build output goes to a temporary directory, so other builds in the source tree are not affected.
 #   ./eng/publish.sh DIR [amd64|arm64]     default: the host architecture; Debian and Ubuntu can cross-compile for the other one
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"

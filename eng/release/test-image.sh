@@ -19,7 +19,7 @@ esac
 
 require_dotnet
 command -v podman >/dev/null || die "install podman first; this script does not, because the package enables services"
-install_packages curl:curl runc:runc g++:gcc ca-certificates:update-ca-certificates
+install_packages curl:curl jq:jq runc:runc g++:gcc ca-certificates:update-ca-certificates
 use_etcd
 name=etcd-probe-exporter
 version=$("$root/eng/release/version.sh")
@@ -130,6 +130,8 @@ for restriction in $'Uid:\t1654' $'CapPrm:\t0000000000000000' $'CapBnd:\t0000000
   [[ $status == *"$restriction"* ]] || die "the container is missing a restriction: $restriction"
 done
 grep -E '^[^ ]+ / [^ ]+ ro,' "/proc/$process/mounts" >/dev/null || die "the container's root file system is writable"
+podman cp exporter:/app/THIRD-PARTY-NOTICES "$work"
+"$root/eng/release/check-notices.sh" "$work/THIRD-PARTY-NOTICES" "$architecture"
 
 ETCD_UNSUPPORTED_ARCH=$host "${in_container_network[@]}" etcd --data-dir "$work/etcd" --logger zap --log-outputs stderr 2>"$work/etcd.log" &
 member=$!

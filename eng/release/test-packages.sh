@@ -46,6 +46,17 @@ log_step "checksums"
 diff <(awk '{ print $2 }' "$packages/sha256sums.txt" | sort) <(printf '%s\n' "$name.$version.nupkg" "${name}_${version}"_{amd64,arm64}.deb \
   "$name-$version".{tgz,cdx.json,{rules,kubernetes,linux-amd64,linux-arm64}.tar.gz} | sort) || die "sha256sums.txt must list every artifact"
 
+log_step "third-party notices"
+mkdir notices
+for target in amd64 arm64; do
+  tar -xf "$packages/$name-$version.linux-$target.tar.gz" -C notices
+  "$root/eng/release/check-notices.sh" "notices/$name-$version.linux-$target/THIRD-PARTY-NOTICES" $target
+  dpkg-deb --extract "$packages/${name}_${version}_$target.deb" "notices/deb-$target"
+  "$root/eng/release/check-notices.sh" "notices/deb-$target/usr/share/doc/$name/THIRD-PARTY-NOTICES" $target
+done
+unzip -qj "$packages/$name.$version.nupkg" '*/THIRD-PARTY-NOTICES' -d notices/tool
+"$root/eng/release/check-notices.sh" notices/tool/THIRD-PARTY-NOTICES
+
 web=$(free_port 10379) prometheus=$(free_port 19090)
 clients=() peers=() members=''
 for i in 0 1 2; do
