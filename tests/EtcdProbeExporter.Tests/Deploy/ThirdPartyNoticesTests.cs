@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>Checks the file that the build generates. The package and image tests check the native binary's, which adds the runtime.</summary>
+/// <summary>Checks the regular build's notices. The package and image tests check those of the native binary and its runtime.</summary>
 public sealed class ThirdPartyNoticesTests
 {
     [Fact]
