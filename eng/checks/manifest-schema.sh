@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # Generates tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json, which lists the fields, types and required fields of the object
 # kinds in deploy/kubernetes. The source is the npm packages kubernetes-models and @kubernetes-models/prometheus-operator.
-# Run it after using a new kind or field. It requires Node.js; the tests only read the generated file.
+# Run it after using a new kind or field. It requires Node.js 26; the tests only read the generated file.
 #   ./eng/checks/manifest-schema.sh [VERSION]    VERSION is that of @kubernetes-models/prometheus-operator
 set -euo pipefail
 . "$(dirname "$0")/../lib.sh"
-command -v npm >/dev/null || die "npm is required"
+[ "$(node -p 'parseInt(process.versions.node) >= 26')" = true ] || die "Node.js 26 or later is required"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-npm install --silent --no-fund --no-audit --ignore-scripts "@kubernetes-models/prometheus-operator@${1:-6.0.0}" typescript@5 >/dev/null
-cat >write.cjs <<'J'
-const ts = require('typescript');
-const fs = require('fs');
+npm install --silent --no-fund --no-audit --ignore-scripts "@kubernetes-models/prometheus-operator@${1:-6.0.0}" typescript@7 >/dev/null
+cat >write.mjs <<'J'
+import fs from 'node:fs';
+import * as ts from 'typescript/sync';
 const kinds = {
   'v1/ConfigMap': 'kubernetes-models/v1/ConfigMap',
   'v1/Pod': 'kubernetes-models/v1/Pod',
@@ -33,15 +33,16 @@ const kinds = {
   'monitoring.coreos.com/v1alpha1/AlertmanagerConfig': '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1alpha1/AlertmanagerConfig',
 };
 const files = Object.values(kinds).map(file => `node_modules/${file}.d.ts`);
-const program = ts.createProgram(files, { moduleResolution: ts.ModuleResolutionKind.Node10, strict: true, skipLibCheck: true });
-const checker = program.getTypeChecker();
+using api = new ts.API({ cwd: process.cwd() });
+const program = api.createProgram(files, { strict: true, skipLibCheck: true });
+const checker = program.getProject().checker;
 const definitions = {};
 const names = new Map();
 
 // An array lists alternatives: type names or quoted literals. "#X" refers to a definition, {"[]": T} is a list and {"{}": T} is a map.
 function describe(type) {
-  if (type.isUnion()) {
-    const parts = type.types.filter(t => !(t.flags & (ts.TypeFlags.Undefined | ts.TypeFlags.Null))).map(describe);
+  if (type.isUnionType()) {
+    const parts = type.getTypes().filter(t => !(t.flags & (ts.TypeFlags.Undefined | ts.TypeFlags.Null))).map(describe);
     return [...new Set(parts.map(p => JSON.stringify(p)))].map(p => JSON.parse(p)).reduce((a, b) => [a, b].flat());
   }
   if (type.flags & ts.TypeFlags.StringLiteral) return `'${type.value}'`;
@@ -49,12 +50,12 @@ function describe(type) {
   if (type.flags & ts.TypeFlags.NumberLike) return 'number';
   if (type.flags & ts.TypeFlags.BooleanLike) return 'boolean';
   if (checker.isArrayType(type)) return { '[]': describe(checker.getTypeArguments(type)[0]) };
-  const value = checker.getIndexTypeOfType(type, ts.IndexKind.String);
+  const value = type.getStringIndexType();
   if (value) return { '{}': describe(value) };
   const properties = checker.getPropertiesOfType(type);
   if (properties.length === 0) return 'any';
   if (!names.has(type)) {
-    const name = type.symbol.name.replace(/^I(?=[A-Z])/, '');
+    const name = type.getSymbol().name.replace(/^I(?=[A-Z])/, '');
     const uniqueName = name in definitions ? `${name}${names.size}` : name;
     names.set(type, uniqueName);
     const definition = definitions[uniqueName] = {};
@@ -78,4 +79,4 @@ fs.writeFileSync(process.argv[2], `{
  "kinds": {\n${lines(roots)}\n },
  "definitions": {\n${lines(definitions)}\n }\n}\n`);
 J
-node write.cjs "$root/tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json"
+node write.mjs "$root/tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json"
