@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # The upgrade tests read earlier releases from the history.
+          fetch-depth: 0 # The upgrade tests read the previous release from the history.
           persist-credentials: false
       - uses: actions/setup-dotnet@v6
         with:

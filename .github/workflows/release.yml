@@ -42,7 +42,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # The upgrade tests build an earlier release from the history.
+          fetch-depth: 0 # The upgrade tests build the previous release from the history.
           persist-credentials: false
       # The workspace belongs to the runner's user, and the container runs as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -67,7 +67,7 @@ run_etcd_3_6() { EXPORTER_PROGRAM=$binary eng/test.sh --release 3.6; }
 # Without --default-signal, a background job would ignore Ctrl+C.
 fault_injection() {
   env --default-signal=INT FAULT_INJECTION_SKIP_BUILD=1 EXPORTER_PROGRAM="$binary" \
-    eng/fault-injection.sh --results "$out/trials-${revision:0:8}" "$@"
+    eng/fault-injection.sh --results "$out/trials-$version" "$@"
 }
 
 # Exit code 1 means that a trial missed. That is a result to publish, so it does not stop the run.

@@ -29,7 +29,11 @@ public sealed class ProcessLifecycleTests
         "error: cannot write to standard output: No space left on device")]
     public async Task Closed_or_full_standard_stream_yields_the_documented_exit_code(string line, int code, string error)
     {
-        var (exitCode, _, errors) = await RunShellAsync($"{ExporterCommand} {WithClosedAddress(line)}");
+        // CoreCLR 11.0.0 does not start without standard input ("Failed to create CoreCLR"). The native binary does.
+        var isNative = Environment.GetEnvironmentVariable("EXPORTER_PROGRAM") is { Length: > 0 };
+        var arguments = isNative ? line : line.Replace("<&-", "", StringComparison.Ordinal);
+
+        var (exitCode, _, errors) = await RunShellAsync($"{ExporterCommand} {WithClosedAddress(arguments)}");
 
         exitCode.Should().Be(code, errors);
         errors.Should().StartWith(error).And.NotContain("   at ");
