@@ -41,6 +41,7 @@ cd "$root"
 exporters=()
 for revision; do
   git worktree add -q --detach "$work/$revision.source" "$revision"
+  use_current_dotnet "$work/$revision.source"
   "$work/$revision.source/eng/publish.sh" "$work/$revision"
   exporters+=("$work/$revision/etcd-probe-exporter")
 done

@@ -92,6 +92,14 @@ require_dotnet() {
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 }
 
+# use_current_dotnet DIR: retargets a checkout of another revision, so that building it needs only this revision's SDK and runtime.
+use_current_dotnet() {
+  local framework
+  cp "$root/global.json" "$1"
+  framework=$(grep '<TargetFramework>' "$root/Directory.Build.props")
+  sed -i "s|.*<TargetFramework>.*|$framework|" "$1/Directory.Build.props"
+}
+
 # require_commit COMMIT: fails unless this copy of the repository has COMMIT.
 require_commit() {
   git -C "$root" cat-file -e "$1^{commit}" 2>/dev/null \

@@ -16,8 +16,5 @@ trap 'rm -rf "$work"' EXIT
 
 log_step "building the packages of revision $1"
 git -C "$root" archive "$commit" | tar -x -C "$work"
-# The revision may name an older .NET. Build it with the current one, so that the tests need only one SDK and its runtime.
-cp "$root/global.json" "$work"
-framework=$(grep '<TargetFramework>' "$root/Directory.Build.props")
-sed -i "s|.*<TargetFramework>.*|$framework|" "$work/Directory.Build.props"
+use_current_dotnet "$work"
 SourceRevisionId=$commit RunAnalyzers=false "$work/eng/package.sh" "$out" deb tool

@@ -22,7 +22,7 @@ previous=$(sed -n 's/^## //p' CHANGELOG.md | sed -n 2p)
 
 product=(src rules 'Directory.*.props' global.json)
 rule_inputs=('rules/*.rules.yml' rules/tests tests/recordings eng/release/releases.txt)
-packaging=(deploy grafana Dockerfile eng/package.sh eng/publish.sh)
+packaging=(deploy grafana Dockerfile eng/notices eng/package.sh eng/publish.sh)
 [ -z "$(git status --porcelain -- "${product[@]}" "${packaging[@]}")" ] || die "commit your changes first, because results name a commit"
 
 out=$root/artifacts/release
