@@ -195,7 +195,7 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
         }
         else if (!fault.Fault.HasLongInjection)
         {
-            await injection.WaitAsync(MaxInjectionWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)injection).WaitAsync(MaxInjectionWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
