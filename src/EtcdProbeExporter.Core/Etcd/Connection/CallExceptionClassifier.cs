@@ -117,14 +117,15 @@ internal static class CallExceptionClassifier
 
     // ObjectDisposedException: the handler disposed the stream during a read and reported the cause to another call.
     // OperationCanceledException without caller cancellation: the handler canceled the request body because the response failed.
-    // HPack: undecodable headers close the connection, and a call that is being sent gets the unwrapped exception (observed on .NET 10 in
-    // Http2Connection.SendHeadersAsync). The exception type is internal.
+    // HPack and OverflowException: undecodable headers or an overflowing flow control window close the connection, and a call that is
+    // being sent gets the unwrapped exception (Http2Connection.SendHeadersAsync). The HPack exception type is internal.
     private static bool IsNetworkException(Exception exception) =>
         Find<IOException>(exception) is not null
         || Find<SocketException>(exception) is not null
         || Find<HttpRequestException>(exception) is not null
         || Find<ObjectDisposedException>(exception) is not null
         || Find<OperationCanceledException>(exception) is not null
+        || exception is OverflowException
         || exception.GetType().Namespace == "System.Net.Http.HPack";
 
     private static GrpcFailure FromHttp2Error(HttpProtocolException e, ConnectionTrace? connection)

@@ -15,7 +15,11 @@ public sealed class CallExceptionClassifierTests
     [Fact]
     public void Exceptions_from_a_closed_connection_are_classified_as_connection_lost()
     {
-        Exception[] thrown = [new IOException("a"), new HttpRequestException("b", new IOException("c")), new ObjectDisposedException("d")];
+        Exception[] thrown =
+        [
+            new IOException("a"), new HttpRequestException("b", new IOException("c")), new ObjectDisposedException("d"),
+            new OverflowException("e"),
+        ];
         foreach (var exception in thrown)
         {
             CallExceptionClassifier.ToFailure(exception, response: null, connection: null).Kind.Should().Be(GrpcFailureKind.ConnectionLost);
