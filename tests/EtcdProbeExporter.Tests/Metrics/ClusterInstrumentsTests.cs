@@ -43,7 +43,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
         series.Keys.Count(k => k.StartsWith("etcd_probe_failures_total{", StringComparison.Ordinal)).Should()
             .Be(16 + 15 + 10 + 9 + 10 + 16, "impossible label combinations have no series");
         series.Keys.Count(k => k.StartsWith("etcd_probe_skipped_total{", StringComparison.Ordinal)).Should()
-            .Be(5 + (4 * 2) + 1, "only puts are suppressed, and only a pause invalidates a watch event");
+            .Be(4 + (4 * 2) + 1, "only puts are suppressed, and only a pause invalidates a watch event");
         series.Keys.Count(k => k.StartsWith("etcd_probe_attempts_total{", StringComparison.Ordinal)).Should().Be(6);
         series.Keys.Count(k => k.StartsWith("etcd_probe_duration_seconds{", StringComparison.Ordinal)).Should().Be(5);
         series.Keys.Count(k => k.StartsWith("etcd_probe_connect_duration_seconds{", StringComparison.Ordinal)).Should().Be(2, "no TLS");

@@ -391,6 +391,7 @@ public sealed class JournalTests : IDisposable
             new InternalErrorReporter(TimeProvider.System, NullLogger.Instance),
             TimeProvider.System,
             NullLogger.Instance);
+        opened.Journal?.RecordWriteProbes(["prod"]);
         opened.Journal?.RetainClusters(["prod"]);
         return opened;
     }
