@@ -48,7 +48,7 @@ internal sealed record HttpClientConfiguration
         var pem = new PemSettings(values.GetSection("tls_config"), files);
         var username = values["basic_auth.username"]?.Text ?? "";
         var password = values["basic_auth.password"]?.Text
-            ?? (values["basic_auth.password_file"] is { } file ? files.Read(file)?.Trim() : null); // as prometheus/common does
+            ?? (values["basic_auth.password_file"] is { } file ? ReadPassword(file, files) : null);
         (string Name, string Password)? user = values.Has("basic_auth") ? (username, password ?? "") : null;
         if (pem.IsSet("cert") || pem.IsSet("key"))
         {
@@ -117,6 +117,19 @@ internal sealed record HttpClientConfiguration
         User is null && FallbackUser is { Password: { } password } && (url.Scheme == Uri.UriSchemeHttps || url.IsLoopback)
             ? this with { User = (FallbackUser.Username, password) }
             : null;
+
+    private static string? ReadPassword(RawSetting path, SettingFileReader files)
+    {
+        // prometheus/common trims the content too.
+        if (files.Read(path)?.Trim() is not { Length: > 0 } content)
+        {
+            return null;
+        }
+
+        var (password, error) = AuthConfiguration.ParsePasswordFile(content);
+        files.Errors.Add(path, error);
+        return password;
+    }
 
     private HttpClientConfiguration WithCertificates(RawSettings paths, SettingFileReader files)
     {

@@ -288,6 +288,20 @@ public sealed class SecuredWebTests : IAsyncLifetime, IDisposable
 
     /// <summary>The report subcommand must accept the TLS and user flags that its error messages mention.</summary>
     [Fact]
+    public async Task Password_file_in_UTF_16_without_a_byte_order_mark_is_rejected()
+    {
+        await StartAsync($"{Tls} }}");
+        var client = System.IO.Path.Combine(_certificates.DirectoryPath, "http.yml");
+        await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.DirectoryPath, "password"), "s\0e\0c\0");
+        await File.WriteAllTextAsync(client, "basic_auth: { username: alice, password_file: password }\n");
+
+        var (code, error) = await ReportAsync($"--http.config.file {client}");
+
+        code.Should().Be(2);
+        error.Should().Contain("save the file as UTF-8");
+    }
+
+    [Fact]
     public async Task Report_accepts_the_TLS_and_user_flags_of_check()
     {
         await StartAsync(
