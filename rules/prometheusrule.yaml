@@ -1059,8 +1059,8 @@ spec:
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
           last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdFaultToleranceExhausted'}[2m])" $labels.etcd_cluster | query)
           (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Repair the
-          unavailable member, and start it unless it must stay stopped or the running members have lost keys. If etcdctl member list lacks
-          one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back.{{ end }}
+          unavailable member, and start it unless it must stay stopped or any member has lost keys. If etcdctl member list lacks one, read the
+          runbook before you add it again. Do not restart or upgrade any other member until it is back.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-

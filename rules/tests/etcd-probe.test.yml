@@ -92,7 +92,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
-              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member, and start it unless it must stay stopped or the running members have lost keys. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
+              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member, and start it unless it must stay stopped or any member has lost keys. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
@@ -559,7 +559,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
-              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member, and start it unless it must stay stopped or the running members have lost keys. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
+              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member, and start it unless it must stay stopped or any member has lost keys. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"

@@ -15,6 +15,7 @@ namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
 public sealed class StartStepTests
 {
     private const string MustStayStopped = "it must stay stopped";
+    private const string LostKeys = "any member has lost keys";
     private const string Key = "acknowledged";
 
     [EtcdFact]
@@ -74,10 +75,35 @@ public sealed class StartStepTests
         await FollowAsync(steps, etcd, survivor);
         survivor.IsRunning.Should().BeFalse();
 
+        // The runbook says to stop all members. An emptied one must not then be started next to the survivor.
         await Task.WhenAll(etcd.Members.Take(2).Select(member => member.KillAsync()));
+        await running.EventuallyAsync(s => s.ClusterMetric("members_answering") == 0, "all members are down");
+        (await WaitForStepAsync(running, etcd.Members[0])).Should().StartWith("Do not start any member yet");
+        (await running.ScrapeAsync()).Text.Samples("etcd_probe_cluster_diagnosis_rank").Single().Labels["first_step"].Should()
+            .NotStartWith("Start member");
+        (await CheckAsync(etcd, etcd.Members[0])).Should().Contain(LostKeys);
+
         survivor.ExtraArguments = ["--force-new-cluster"];
         survivor.Start();
         (await etcd.WaitForEtcdctlAsync(["get", Key], survivor)).Should().Contain(Key);
+    }
+
+    [EtcdFact]
+    public async Task Member_that_dies_next_to_a_running_one_after_a_rollback_gets_the_ordinary_step()
+    {
+        await using var etcd = await StartWithKeyAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await RestartMajorityEmptyAsync(etcd);
+        await exporter.EventuallyAsync(
+            s => s.ClusterMetric("rollbacks_total") == 1 && etcd.Members.Take(2).All(member => s.State(member) == "healthy"),
+            "the rollback is counted");
+        await WaitForStepAsync(exporter, etcd.Members[2]);
+        var attempts = (await exporter.ScrapeAsync()).Attempts(etcd.Members[0], "status");
+        await exporter.EventuallyAsync(s => s.Attempts(etcd.Members[0], "status") >= attempts + 2, "both members have responded since");
+
+        await etcd.Members[0].KillAsync();
+
+        (await WaitForStepAsync(exporter, etcd.Members[0])).Should().StartWith("Start member m0 ");
     }
 
     /// <summary>The member was removed first, so nothing proves a split brain.</summary>
@@ -172,7 +198,7 @@ public sealed class StartStepTests
     private static async Task FollowAsync(IEnumerable<string> steps, EtcdCluster etcd, EtcdMember member, params string[] facts)
     {
         var hasKey = (await etcd.WaitForEtcdctlAsync(["get", Key])).Contains(Key, StringComparison.Ordinal);
-        string[] known = hasKey ? facts : [.. facts, "the running members have lost keys"];
+        string[] known = hasKey ? facts : [.. facts, LostKeys];
         var sentences = steps.SelectMany(step => step.Split(". ")).Where(sentence => sentence.StartsWith("Start ", StringComparison.Ordinal));
         if (sentences.Any(SaysToStart))
         {

@@ -17,6 +17,10 @@ internal static class OldDataGuard
         "Do not start, add or replace a member that still has its data from before the rollback or restore. It may hold the only copy. "
         + "Copy its data directory, and follow the runbook EtcdDataRolledBack.";
 
+    private const string CopyBeforeAnyStart =
+        "Do not start any member yet. A member that has not responded since the rollback or restore may hold the only copy of the data, "
+        + "which the others can overwrite. Copy its data directory, and follow the runbook EtcdDataRolledBack.";
+
     /// <summary>Returns the template of the read-only step that replaces that of the cause, or null if its step is safe.</summary>
     /// <param name="endpoint">The endpoint of the finding, or null for the whole cluster.</param>
     /// <param name="earlier">See <see cref="DiagnosisMemory.LargerMembership"/>.</param>
@@ -34,17 +38,24 @@ internal static class OldDataGuard
             return isRecent && !state.View.HasEffectiveLeader ? KeepOldData : null;
         }
 
+        var hasMissedRestore = state.Endpoints.Where(member => !EndpointConditions.IsProxy(member, state)).ToLookup(state.HasMissedRestore);
         if (endpoint is not null && cause.Action == RemediationAction.Start)
         {
-            return state.HasMissedRestore(endpoint) ? KeepOldData : null;
+            if (state.HasMissedRestore(endpoint))
+            {
+                return KeepOldData;
+            }
+
+            // Once the members with the new data are all stopped, as the runbook says, the next start decides which history survives.
+            var isNewDataStopped = !hasMissedRestore[false].Any(member => member.IsResponding);
+            return isNewDataStopped && hasMissedRestore[true].Any() ? CopyBeforeAnyStart : null;
         }
 
         // A member whose data differs soon after a restore was likely started with the old data.
         var mayReplaceOldData = cause.Action == RemediationAction.Replace && isRecent;
 
         // Discovery drops the endpoints of the members that the new cluster does not list.
-        var isMemberMissing = RestoreFinding.HasShrunkWithRestore(state, earlier)
-            || state.Endpoints.Any(member => !EndpointConditions.IsProxy(member, state) && state.HasMissedRestore(member));
+        var isMemberMissing = RestoreFinding.HasShrunkWithRestore(state, earlier) || hasMissedRestore[true].Any();
         return mayReplaceOldData || isMemberMissing ? KeepOldData : null;
     }
 
