@@ -67,9 +67,9 @@ internal sealed record AvailabilitySummary
     private AvailabilitySummary AddTotals(List<Incident> incidents, Coverage coverage)
     {
         var length = GetOverlap(Since!.Value, Until);
-        var gaps = coverage.Gaps.Sum(gap => GetOverlap(gap.Since, gap.Until)) + GetOverlap(coverage.Until ?? Until, Until);
-        var hidden = incidents.Sum(incident => GetMaxInPeriod(incident, GetHiddenSeconds(incident.Cost, incident.DurationSeconds)));
-        var notObserved = Math.Min(length, gaps + hidden);
+        var hidden = incidents.Sum(
+            incident => Math.Min(GetHiddenSeconds(incident), GetCovered(incident.Began, GetEnd(incident), coverage)));
+        var notObserved = Math.Min(length, length - GetCovered(Since.Value, Until, coverage) + hidden);
         var summary = this with { Complete = true, NotObservedSeconds = Math.Round(notObserved, 3) };
         var max = incidents.Sum(incident => GetMaxInPeriod(incident, incident.Cost.NotWritableSeconds ?? 0));
         var min = incidents.Sum(incident => GetMinInPeriod(incident, incident.Cost.NotWritableSeconds ?? 0));
@@ -88,8 +88,16 @@ internal sealed record AvailabilitySummary
     }
 
     /// <summary>An incident without either figure does not show whether writes worked at any time.</summary>
-    private static double GetHiddenSeconds(IncidentCost cost, double incidentSeconds) =>
-        cost is { NotWritableSeconds: null, NotObservedSeconds: 0 } ? incidentSeconds : cost.NotObservedSeconds;
+    private static double GetHiddenSeconds(Incident incident) =>
+        incident.Cost is { NotWritableSeconds: null, NotObservedSeconds: 0 } ? incident.DurationSeconds : incident.Cost.NotObservedSeconds;
+
+    /// <summary>Returns how many seconds between the two times lie in the period and in no gap.</summary>
+    private double GetCovered(DateTimeOffset from, DateTimeOffset to, Coverage coverage)
+    {
+        var end = coverage.Until < to ? coverage.Until.Value : to;
+        var gaps = coverage.Gaps.Sum(gap => GetOverlap(gap.Since > from ? gap.Since : from, gap.Until < end ? gap.Until : end));
+        return GetOverlap(from, end) - gaps;
+    }
 
     /// <summary>An incident records how long its outages lasted, but not when. Returns as much as fits into the period.</summary>
     private double GetMaxInPeriod(Incident incident, double seconds) => Math.Min(seconds, GetOverlap(incident.Began, GetEnd(incident)));

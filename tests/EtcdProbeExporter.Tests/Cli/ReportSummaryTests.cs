@@ -72,6 +72,17 @@ public sealed class ReportSummaryTests : IDisposable
     }
 
     [Fact]
+    public async Task Incident_while_writes_are_not_probed_counts_as_not_observed_only_once()
+    {
+        _lines.Add(new JournalLine { At = At("04-10") });
+        _lines.Add(new JournalLine { At = At("04-10"), Clusters = ["quiet"] });
+        AddIncident("04-11", 600, new());
+        _lines.Add(new JournalLine { At = At("04-12"), Clusters = ["prod", "quiet"] });
+
+        (await SummarizeAsync(April)).NotObservedSeconds.Should().Be(2 * 86400);
+    }
+
+    [Fact]
     public async Task Period_after_the_last_journal_entry_has_no_availability() => (await SummarizeAsync(["--since", "2h"])).Should()
         .Match<AvailabilitySummary>(s => s.NotObservedSeconds == 7200 && s.NotWritableSeconds == null && s.Availability == null);
 
