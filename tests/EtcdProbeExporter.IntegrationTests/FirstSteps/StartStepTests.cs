@@ -78,7 +78,8 @@ public sealed class StartStepTests
         // The runbook says to stop all members. An emptied one must not then be started next to the survivor.
         await Task.WhenAll(etcd.Members.Take(2).Select(member => member.KillAsync()));
         await running.EventuallyAsync(s => s.ClusterMetric("members_answering") == 0, "all members are down");
-        (await WaitForStepAsync(running, etcd.Members[0])).Should().StartWith("Do not start any member yet");
+        (await WaitForStepAsync(running, etcd.Members[0])).Should().StartWith("Do not start any member until")
+            .And.EndWith("Keep m2 stopped.");
         (await running.ScrapeAsync()).Text.Samples("etcd_probe_cluster_diagnosis_rank").Single().Labels["first_step"].Should()
             .NotStartWith("Start member");
         (await CheckAsync(etcd, etcd.Members[0])).Should().Contain(LostKeys);
@@ -104,6 +105,28 @@ public sealed class StartStepTests
         await etcd.Members[0].KillAsync();
 
         (await WaitForStepAsync(exporter, etcd.Members[0])).Should().StartWith("Start member m0 ");
+    }
+
+    [EtcdFact]
+    public async Task Power_cut_after_a_planned_restore_gets_the_ordinary_step()
+    {
+        await using var etcd = await StartWithKeyAsync();
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var restored = etcd.Members.Take(2).ToList();
+        await ClusterRestore.RestoreDataAsync(etcd, snapshot, revisionBump: 1_000_000_000);
+        restored.ForEach(member => member.Start());
+        await Condition.EventuallyAsync(
+            () => WaitForStepAsync(exporter, etcd.Members[2]),
+            step => step.Contains("since a rollback or restore", StringComparison.Ordinal),
+            Condition.Deadline, "the restore is seen");
+        var attempts = (await exporter.ScrapeAsync()).Attempts(restored[0], "status");
+        await exporter.EventuallyAsync(s => s.Attempts(restored[0], "status") >= attempts + 2, "both members have responded since");
+
+        await Task.WhenAll(restored.Select(member => member.KillAsync()));
+
+        await exporter.EventuallyAsync(s => s.ClusterMetric("members_answering") == 0, "all members are down");
+        (await WaitForStepAsync(exporter, restored[0])).Should().StartWith("Start member m0 ");
     }
 
     /// <summary>The member was removed first, so nothing proves a split brain.</summary>

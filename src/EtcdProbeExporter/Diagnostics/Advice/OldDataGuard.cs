@@ -18,8 +18,8 @@ internal static class OldDataGuard
         + "Copy its data directory, and follow the runbook EtcdDataRolledBack.";
 
     private const string CopyBeforeAnyStart =
-        "Do not start any member yet. A member that has not responded since the rollback or restore may hold the only copy of the data, "
-        + "which the others can overwrite. Copy its data directory, and follow the runbook EtcdDataRolledBack.";
+        "Do not start any member until you have copied the data directory of each one that has not responded since the rollback. "
+        + "It may hold the only copy, which the others can overwrite. Then follow the runbook EtcdDataRolledBack.";
 
     /// <summary>Returns the template of the read-only step that replaces that of the cause, or null if its step is safe.</summary>
     /// <param name="endpoint">The endpoint of the finding, or null for the whole cluster.</param>
@@ -48,7 +48,7 @@ internal static class OldDataGuard
 
             // Once the members with the new data are all stopped, as the runbook says, the next start decides which history survives.
             var isNewDataStopped = !hasMissedRestore[false].Any(member => member.IsResponding);
-            return isNewDataStopped && hasMissedRestore[true].Any() ? CopyBeforeAnyStart : null;
+            return restore.Restore.IsRollback && isNewDataStopped && hasMissedRestore[true].Any() ? CopyBeforeAnyStart : null;
         }
 
         // A member whose data differs soon after a restore was likely started with the old data.

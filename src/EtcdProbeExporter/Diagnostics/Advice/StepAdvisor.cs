@@ -86,7 +86,8 @@ internal static class StepAdvisor
         }
 
         static bool StartsAnyMember(FirstStep step) =>
-            step is { Cause: { StartsMember: true, Action: RemediationAction.Investigate }, KeepsMemberStopped: false };
+            step is { Cause.StartsMember: true, KeepsMemberStopped: false }
+            && (step.Cause.Action == RemediationAction.Investigate || step.ProtectsOldData);
     }
 
     /// <summary>Returns the step with the template as its text, and the placeholders filled in.</summary>
