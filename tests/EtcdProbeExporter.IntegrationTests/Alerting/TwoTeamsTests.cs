@@ -72,7 +72,7 @@ public sealed class TwoTeamsTests : IDisposable
         File.WriteAllText(Path.Combine(_directory.FullName, "patroni.yml"), Manual.ReadBlock(Page, "labels.team: db"));
         var path = Path.Combine(_directory.FullName, "clusters.yml");
         var endpoints = new Queue<string>([k8s.Endpoints, patroni.Endpoints]);
-        File.WriteAllText(path, Regex.Replace(Manual.ReadBlock(Page, "name: patroni"), @"\[10\..*\]", _ => $"[{endpoints.Dequeue()}]"));
+        File.WriteAllText(path, Regex.Replace(Manual.ReadBlock(Page, "name: patroni"), @"\[.*\]", _ => $"[{endpoints.Dequeue()}]"));
         return path;
     }
 

@@ -39,9 +39,11 @@ public sealed class LargePacketTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
 
+        // An attempt is inconclusive if the regular connection is slow at that moment. The next one follows a minute later.
         await exporter.EventuallyAsync(
             s => etcd.Members.Select(m => GetLargeValuesLost(s, m)).SequenceEqual([1, 1, 0]),
-            "large values fail on the two faulty paths");
+            "large values fail on the two faulty paths",
+            seconds: 150);
     }
 
     [EtcdFact("strace")]

@@ -46,7 +46,8 @@ internal static class ChartApiExtensions
 
     public static Task WaitForPodAsync(this KubeApiServer server, string namespaceName, string text) => server.WaitForAsync(
         $"/api/v1/namespaces/{namespaceName}/pods",
-        pods => pods.Exists(pod => pod["spec"]!.ToJsonString().Contains(text, StringComparison.Ordinal)),
+        pods => pods.Exists(
+            pod => $"{pod["metadata"]!["annotations"]}{pod["spec"]!.ToJsonString()}".Contains(text, StringComparison.Ordinal)),
         $"a pod in {namespaceName} contains {text}");
 
     public static async Task<List<JsonNode>> ListAsync(this KubeApiServer server, string path) =>

@@ -42,6 +42,9 @@ public sealed class RunbookCommandTests
             Path.Combine(shell.WorkingDirectory, "audit.log"),
             """{"kind":"Event","stage":"ResponseComplete","requestURI":"/api/v1/pods","verb":"list","user":{"username":"admin"}}""");
 
+        var clustersFile = Path.Combine(shell.WorkingDirectory, "slow-disk.yml");
+        await File.WriteAllTextAsync(clustersFile, $"clusters: [{{ endpoints: '{etcd.Endpoints}', rules: {{profile: slow-disk}} }}]");
+
         var problems = new ConcurrentQueue<string>();
         var commands = RunbookSnippet.All.ToLookup(command => command.Text.Contains("MEMBER_ID", StringComparison.Ordinal));
         commands[false].Should().HaveCountGreaterThan(50);
@@ -80,6 +83,7 @@ public sealed class RunbookCommandTests
                 ("127.0.0.1:9093", alertmanagerAddress), ("/var/log/pods", shell.WorkingDirectory),
                 (":2379 )", $":{etcd.Members[0].ClientPort} )"), (":2380 ", $":{etcd.Members[0].PeerPort} "),
                 ("/var/log/kubernetes/audit", shell.WorkingDirectory),
+                ("--config.file FILE --output DIR", $"--config.file {clustersFile} --output {shell.WorkingDirectory}/slow-disk"),
 
                 // Other tests' members run on this host too, and may exit at any time.
                 ("pid=,args= |", $"pid=,args= | grep -F {etcd.DataDirectory} |"),

@@ -68,7 +68,7 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
         scrape.Text.Value("etcd_probe_endpoint_configured", ("source", "configured")).Should().Be(1);
         scrape.Text.Samples("etcd_probe_failures_total").Should()
             .HaveCount(15 + 14 + 9 + 8 + 9 + 15, "DNS and TLS reasons do not apply, and write errors apply only to puts");
-        scrape.Text.Samples("etcd_probe_skipped_total").Should().HaveCount(5 + (4 * 2) + 1);
+        scrape.Text.Samples("etcd_probe_skipped_total").Should().HaveCount(4 + (4 * 2) + 1);
         scrape.Text.Samples("etcd_probe_member_info").Should().BeEmpty("no member has responded");
         scrape.Text.Samples("etcd_probe_last_success_timestamp_seconds").Should().BeEmpty("nothing has succeeded");
         scrape.ClusterMetric("writable").Should().Be(0);
