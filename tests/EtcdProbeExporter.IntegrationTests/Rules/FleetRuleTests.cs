@@ -72,7 +72,7 @@ public sealed class FleetRuleTests : IDisposable
     [Trait("Variants", "yes")]
     public async Task Each_cluster_alerts_at_the_same_times_as_with_a_rule_set_of_its_own(string scenario)
     {
-        var recording = Recording.Load(scenario);
+        var recording = ScorecardRow.All.First(row => row.Scenario == scenario).Load();
         var recorded = Deployment.OneExporter.SelectSeries(recording).ToList();
         (string? Team, List<RecordedSeries> Series, string[] Flags)[] clusters =
         [
