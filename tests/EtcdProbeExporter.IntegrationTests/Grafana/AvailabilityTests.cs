@@ -107,7 +107,10 @@ public sealed class AvailabilityTests(ITestOutputHelper output)
         var measured = 1 - downSeconds / (hiddenSince - began).TotalSeconds;
         output.WriteLine($"client: {measured} ({downSeconds} s); query: {queried}; report: {summary}");
         downSeconds.Should().BeGreaterThan(2 * PhaseWrites);
-        queried.Should().BeApproximately(measured, 0.12);
+
+        // The gauge shows each of the two outages up to five seconds late: the interval, the timeout, an evaluation and a scrape.
+        var lag = 2 * 5 / (hiddenSince - began).TotalSeconds;
+        queried.Should().BeInRange(measured - 0.12, measured + lag + 0.03);
         (await prometheus.QueryAsync(Query)).Should().ContainSingle("the query also runs with its own range and step");
         summary.Availability.Should().BeApproximately(measured, 0.12);
         summary.NotWritableSeconds.Should().BeApproximately(downSeconds, 8);
