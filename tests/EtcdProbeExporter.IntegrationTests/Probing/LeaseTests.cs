@@ -30,9 +30,15 @@ public sealed class LeaseTests
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
-        (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("critical EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
-            .HaveCount(2).And.OnlyContain(f => f.Contains(
-                " is not renewing leases, although it accepts writes: keep-alives fail (timeout after 2", StringComparison.Ordinal));
+
+        // Ticks that are skipped behind the first hanging keep-alive can reveal the problem before that keep-alive times out.
+        var findings = await Condition.EventuallyAsync(
+            exporter.GetFindingsAsync,
+            all => all.Count(f => f.Contains("keep-alives fail (timeout after 2", StringComparison.Ordinal)) == 2,
+            TimeSpan.FromSeconds(30),
+            "the keep-alives through both followers time out");
+        findings.Where(f => f.StartsWith("critical EtcdLeaseFailing: ", StringComparison.Ordinal)).Should().HaveCount(2)
+            .And.OnlyContain(f => f.Contains(" is not renewing leases, although it accepts writes: ", StringComparison.Ordinal));
 
         await NamespaceNetwork.RestoreAsync(leader.Namespace!);
         await exporter.EventuallyAsync(s => etcd.Members.All(m => GetLeaseProblem(s, m) is null), "leases are renewed again");

@@ -75,6 +75,21 @@ public sealed class LeaseProblemDetectorTests
         LeaseFindings.Evaluate(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
     }
 
+    [Fact]
+    public void First_keep_alive_that_still_hangs_is_described_as_no_response()
+    {
+        var member = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1));
+        var success = member.Operations[0].Last;
+        var probes = member with
+        {
+            Operations = [OperationWithTicks(ProbeOperation.Put, "ssss")],
+            OptionalResults = WithLease(new(OperationWithTicks(ProbeOperation.Lease, "skkk") with { Last = success }, null, null)),
+        };
+
+        LeaseFindings.Evaluate(probes, TestClusters.CreateState([member])).Should().ContainSingle()
+            .Which.Evidence.Should().StartWith("keep-alives fail (no response). ");
+    }
+
     private static TimeSpan? Ago(int? seconds) => seconds is { } value ? TimeSpan.FromSeconds(value) : null;
 
     private static OptionalProbeResults WithLease(LeaseSnapshot lease) => default(OptionalProbeResults).With(lease);

@@ -59,7 +59,7 @@ internal static class LeaseFindings
                     IsLeaderStalled(state) ? LeasesWaitingForLeader : LeasesNotRenewed,
                     probes.Address.Label,
                     $"{endpointName} is not renewing leases, although it accepts writes",
-                    $"keep-alives fail ({(lease.KeepAlives.Last is { } last ? DisplayFormat.FormatFailure(last) : "no response")}). "
+                    $"keep-alives fail ({DescribeFailure(lease.KeepAlives.Last)}). "
                         + "Clients that hold a lock or a leader election through this endpoint lose it when their lease expires"),
                 LeaseProblem.ExpiredEarly => Finding.Create(
                     LeaseExpiredEarly,
@@ -74,6 +74,10 @@ internal static class LeaseFindings
             },
         ];
     }
+
+    /// <summary>While the first failing keep-alive still hangs, the latest result is the success before it.</summary>
+    private static string DescribeFailure(ProbeResult? keepAlive) =>
+        keepAlive is { Succeeded: false } failed ? DisplayFormat.FormatFailure(failed) : "no response";
 
     /// <summary>
     /// Whether the leader is stalled, even intermittently. A leader with a slow backend fails its own puts while puts through other members
