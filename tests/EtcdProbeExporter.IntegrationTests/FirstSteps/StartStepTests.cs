@@ -237,11 +237,13 @@ public sealed class StartStepTests
 
     private static async Task<string> WaitForStepAsync(ExporterProcess exporter, EtcdMember member)
     {
-        // For a moment, the member's peers still count as receiving its messages.
+        // For a moment, the member's peers still count as receiving its messages, and its connection is closed but not yet refused.
         var status = await Condition.EventuallyAsync(
             async () => JsonNode.Parse(await exporter.GetPageAsync("/api/v1/status"))!["clusters"]![0]!,
             cluster => FindEndpoint(cluster, member)["state"]!.ToString() == "unreachable"
-                && FindStep(cluster, member) is { } step && !step.Contains("The member is running", StringComparison.Ordinal),
+                && FindStep(cluster, member) is { } step
+                && !step.Contains("The member is running", StringComparison.Ordinal)
+                && !step.StartsWith("Cause not determined", StringComparison.Ordinal),
             Condition.Deadline,
             $"{member.Name} is down");
         return FindStep(status, member)!;
