@@ -45,6 +45,8 @@ internal sealed record ClusterContext
 
     public MemberMetricsStore MemberMetrics { get; } = new();
 
+    public UnawaitedCalls UnawaitedCalls { get; } = new();
+
     /// <summary>Creates an error boundary that reports unexpected exceptions from a component of this cluster as internal errors.</summary>
     public ErrorBoundary CreateErrorBoundary(ExporterComponent component, string description) =>
         new(Errors, component, $"{description}, cluster {Name}");

@@ -181,7 +181,7 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     };
 
     private HedgedCall<T, ProbeResult> CreateCall<T>(Func<T, Task<ProbeResult>> attempt) =>
-        new(attempt, result => result.Succeeded, _hedgeBoundary, Cluster.Time);
+        new(attempt, result => result.Succeeded, call => Cluster.UnawaitedCalls.Add(call, _hedgeBoundary), Cluster.Time);
 
     /// <summary>Sends one request through a proxy or gateway, and fans out if it fails or is slow.</summary>
     /// <param name="hedging">Canceled once the probe has its result. Unlike the other token, it cancels no request.</param>

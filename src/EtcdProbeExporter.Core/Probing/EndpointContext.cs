@@ -41,8 +41,9 @@ internal sealed partial class EndpointContext : IDisposable
         Member = new MemberTracker(address, cluster.Identity, kindDetector);
         Unsupported = new UnsupportedOperations(address.Label, cluster, kindDetector);
         Connection = new RotatingConnection(address, cluster, OnConnectAttempt);
+        var livenessBoundary = CreateErrorBoundary(ExporterComponent.Probe, "liveness check");
         MemberList = new MemberListProbe(
-            Connection, Member, cluster.Probe.Timeout, CreateErrorBoundary(ExporterComponent.Probe, "liveness check"), cluster.Time);
+            Connection, Member, cluster.Probe.Timeout, call => cluster.UnawaitedCalls.Add(call, livenessBoundary), cluster.Time);
         Requests = new EndpointRequests(cluster, writes, Member, MemberList, Unsupported);
     }
 

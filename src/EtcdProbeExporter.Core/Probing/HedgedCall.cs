@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Common;
-
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
@@ -10,9 +8,9 @@ namespace EtcdProbeExporter.Probing;
 /// The other attempts are never canceled, so each must have its own deadline. etcd counts a canceled put or range as failed in
 /// grpc_server_handled_total, which fires the etcd mixin's etcdHighNumberOfFailedGRPCRequests. It still commits the put.
 /// </remarks>
-/// <param name="errorBoundary">Receives the exceptions of attempts that outlast the call.</param>
+/// <param name="onUnawaited">Receives each attempt that outlasts the call.</param>
 internal sealed class HedgedCall<TCandidate, TResult>(
-    Func<TCandidate, Task<TResult>> attempt, Func<TResult, bool> isSuccess, ErrorBoundary errorBoundary, TimeProvider time)
+    Func<TCandidate, Task<TResult>> attempt, Func<TResult, bool> isSuccess, Action<Task> onUnawaited, TimeProvider time)
 {
     private readonly List<Attempt> _running = [];
 
@@ -56,7 +54,7 @@ internal sealed class HedgedCall<TCandidate, TResult>(
         {
             foreach (var running in _running)
             {
-                _ = running.Call.ReportFaultAsync(errorBoundary);
+                onUnawaited(running.Call);
             }
         }
     }

@@ -81,7 +81,8 @@ public sealed class ConnectionValidationTests
         var address = new EndpointAddress("http", "a", EndpointAddress.DefaultPort);
         var member = new MemberTracker(address, context.Identity, new EndpointKindDetector("a:2379", static (_, _) => { }));
         var errorBoundary = TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter());
-        var memberList = new MemberListProbe(connection, member, cluster.Probe.Timeout, errorBoundary, context.Time);
+        var memberList = new MemberListProbe(
+            connection, member, cluster.Probe.Timeout, call => context.UnawaitedCalls.Add(call, errorBoundary), context.Time);
         var unsupported = new UnsupportedOperations("a", context, member.KindDetector);
         var writes = new WritePolicy(context, () => [member]);
         return (new EndpointRequests(context, writes, member, memberList, unsupported), member, connection);

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Web;
@@ -106,7 +107,7 @@ public sealed class HedgedCallTests
                 return attempt(i);
             },
             result => result >= 0,
-            TestDependencies.CreateErrorBoundary(new InternalErrorReporter(_time, _log)),
+            loser => new UnawaitedCalls().Add(loser, TestDependencies.CreateErrorBoundary(new InternalErrorReporter(_time, _log))),
             _time);
         return await call.RunAsync(Enumerable.Range(0, candidates), HedgeDelay, cancellationToken) is var (_, result)
             ? [result]

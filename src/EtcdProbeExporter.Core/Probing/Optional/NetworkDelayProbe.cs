@@ -59,7 +59,7 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
         }
 
         var memberListTask = SendMemberListAsync(client, cancellationToken);
-        _ = memberListTask.ReportFaultAsync(endpoint.CreateErrorBoundary(ExporterComponent.Probe, "network delay check"));
+        endpoint.Cluster.UnawaitedCalls.Add(memberListTask, endpoint.CreateErrorBoundary(ExporterComponent.Probe, "network delay check"));
         RecordRace(await call, sentAt, memberListTask.IsCompletedSuccessfully ? await memberListTask : null);
     }
 

@@ -82,15 +82,17 @@ internal sealed partial class RevisionCheck(ClusterContext cluster, WritePolicy 
     private async Task<ProbeRevisions?> MeasureAsync(EndpointContext endpoint, long limit, CancellationToken cancellationToken)
     {
         HasQueried = true;
-        using var connection = endpoint.Connection.Acquire();
+        var errorBoundary = endpoint.CreateErrorBoundary(ExporterComponent.Probe, "history check");
         var result = await _meter.MeasureAsync(
             async request =>
             {
                 // The reads are linearizable, because a gRPC proxy caches the others (etcd server/proxy/grpcproxy/kv.go, Range).
                 // Cancellation ends only the wait, because etcd counts a canceled read as failed.
                 cancellationToken.ThrowIfCancellationRequested();
-                var response = await connection.Client.RangeAsync(request, cluster.Probe.Timeout, CancellationToken.None)
-                    .WaitAsync(cancellationToken);
+                var read = endpoint.Connection.UseAsync(
+                    client => client.RangeAsync(request, cluster.Probe.Timeout, CancellationToken.None));
+                cluster.UnawaitedCalls.Add(read, errorBoundary);
+                var response = await read.WaitAsync(cancellationToken);
                 return !response.IsOk || cluster.Identity.Matches(response.Message.Header?.ClusterId)
                     ? response
                     : GrpcFailure.FromStatus(StatusCode.FailedPrecondition, "the endpoint belongs to another cluster");

@@ -31,8 +31,9 @@ internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, I
 /// Polls a member's member list. The member serves this request from memory, even if its disk is hung, so the request doubles as a liveness
 /// check.
 /// </summary>
+/// <param name="onUnawaited">Receives each liveness check, which can outlast the call that started it.</param>
 internal sealed class MemberListProbe(
-    RotatingConnection connection, MemberTracker member, TimeSpan timeout, ErrorBoundary errorBoundary, TimeProvider time)
+    RotatingConnection connection, MemberTracker member, TimeSpan timeout, Action<Task> onUnawaited, TimeProvider time)
 {
     private const int MaxRoundTrips = 12;
 
@@ -118,7 +119,7 @@ internal sealed class MemberListProbe(
         }
 
         var pollTask = PollOnceAsync();
-        _ = pollTask.ReportFaultAsync(errorBoundary);
+        onUnawaited(pollTask);
         var result = await call;
         if (result.Failure == FailureReason.Timeout && !await pollTask) // Both requests time out at about the same time.
         {

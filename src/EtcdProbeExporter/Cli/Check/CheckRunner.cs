@@ -50,6 +50,15 @@ internal static class CheckRunner
             clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment) with { Limits = limits });
         }
 
+        var exitCode = await CheckAndPrintAsync(loaded, clusters, environment, cancellationToken);
+        await Task.WhenAll(clusters.Select(cluster => cluster.UnawaitedCalls.WaitAsync(cancellationToken)));
+        return exitCode;
+    }
+
+    private static async Task<int> CheckAndPrintAsync(
+        LoadedConfiguration loaded, List<ClusterContext> clusters, CliEnvironment environment, CancellationToken cancellationToken)
+    {
+        var configuration = loaded.Configuration;
         var startedAt = environment.Time.GetTimestamp();
         var pendingEndpoints = new ConcurrentDictionary<string, bool>(
             configuration.Clusters.SelectMany(c => c.Endpoints).DistinctBy(e => e.Label).Select(e => KeyValuePair.Create(e.Label, true)));
