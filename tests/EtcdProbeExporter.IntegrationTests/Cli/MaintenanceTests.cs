@@ -56,11 +56,11 @@ public sealed class MaintenanceTests : IDisposable
         etcd.AddMember("m4", node, etcd.Release).Start();
         var id = Regex.Match(added, @"Member +(\w+) added").Groups[1].Value;
         await etcd.WaitForEtcdctlAsync(ReadEtcdctlArguments("member promote", "ID", id), etcd.Members[0]);
+        await etcd.WaitForEtcdctlAsync(["endpoint", "health"]); // Until m4 has published its client URL, it counts as down.
 
         var unprobed = await CheckAsync();
         unprobed.ExitCode.Should().Be(1);
         unprobed.Errors.Should().Contain("the failure tolerance is unknown");
-        await etcd.WaitForEtcdctlAsync(["endpoint", "health"]);
         WriteConfiguration(etcd.Endpoints);
         var probed = await CheckAsync();
         probed.ExitCode.Should().Be(0, probed.Output);
@@ -89,8 +89,10 @@ public sealed class MaintenanceTests : IDisposable
         await etcd.EtcdctlAsync(["--user", "root:root", .. ReadEtcdctlArguments("user grant-role")]);
         await File.WriteAllTextAsync(GetPath("new"), "new");
         await AssertProbesContinueAsync();
+        await exporter.EventuallyAsync(s => s.ClusterAttempts("put") >= 8, "the counter is high enough to show a reset");
         WriteConfiguration(etcd.Endpoints, "auth: { username: prober2, password_file: new }");
         await exporter.WaitForLogAsync("config reloaded");
+        await exporter.EventuallyAsync(s => s.ClusterAttempts("put") < 8, "the new user has completed a probe round");
         await etcd.EtcdctlAsync(["--user", "root:root", .. ReadEtcdctlArguments("user delete")]);
         await AssertProbesContinueAsync();
 
