@@ -71,7 +71,11 @@ public sealed class StartStepTests
         afterReload.Should().Be(beforeReload).And.Contain("since a rollback");
         (await running.ScrapeAsync()).ClusterMetric("rollbacks_total").Should().Be(1);
         steps.Should().AllSatisfy(step => step.Should().StartWith("Keep member m2 stopped"));
-        (await CheckAsync(etcd.Members[0].Endpoint, "--discover"))["first_step"]!["text"]!.ToString().Should().Be(steps[^1]);
+        await Condition.EventuallyAsync(
+            () => CheckAsync(etcd.Members[0].Endpoint, "--discover"),
+            cluster => cluster["first_step"]!["text"]!.ToString() == steps[^1],
+            Condition.Deadline,
+            "no slowness or election ranks above the stopped member");
         await FollowAsync(steps, etcd, survivor);
         survivor.IsRunning.Should().BeFalse();
 
@@ -140,7 +144,9 @@ public sealed class StartStepTests
         await etcd.RemoveFromMemberListAsync(stray, other);
         await running.EventuallyAsync(s => s.ClusterMetric("members", ("role", "voter")) == 2, "the removal is seen");
         await ClusterRestore.RestartAloneAsync(etcd, stray);
-        await running.EventuallyAsync(s => s.State(stray) == "foreign", "the endpoint is in another cluster");
+        var foreign = await running.EventuallyAsync(s => s.State(stray) == "foreign", "the endpoint is in another cluster");
+        await running.EventuallyAsync(
+            s => s.Attempts(stray, "status") >= foreign.Attempts(stray, "status") + 3, "a status with the other ID has been evaluated");
         await stray.KillAsync();
 
         await using var restarted = await ExporterProcess.StartAsync(etcd);

@@ -36,7 +36,11 @@ public sealed class JournalPermissionTests : IDisposable
             report => report.Output.Contains("lab-20270105T205243Z", StringComparison.Ordinal),
             TimeSpan.FromSeconds(60),
             "the exporter serves the recorded incident");
-        exporter.Errors.Should().Contain("rotated journal is unreadable");
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(exporter.Errors),
+            log => log.Contains("rotated journal is unreadable", StringComparison.Ordinal),
+            Condition.Deadline,
+            "the unreadable file is logged");
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
