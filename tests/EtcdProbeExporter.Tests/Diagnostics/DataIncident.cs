@@ -37,6 +37,9 @@ internal sealed class DataIncident
     /// <summary>Diagnoses the steps, which are separated by spaces, and returns the last diagnosis.</summary>
     public Diagnosis Run(string steps) => steps.Split(' ').Select(Next).ToList()[^1];
 
+    /// <summary>Lets time pass before the next step.</summary>
+    public void Skip(TimeSpan duration) => _second += (int)duration.TotalSeconds;
+
     /// <summary>Replaces the evaluator and the probes, as a reload does. The new ones are on standby while they have no results.</summary>
     public void Reload()
     {

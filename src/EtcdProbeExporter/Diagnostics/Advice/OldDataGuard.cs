@@ -47,8 +47,10 @@ internal static class OldDataGuard
             }
 
             // Once the members with the new data are all stopped, as the runbook says, the next start decides which history survives.
+            // A later outage is more likely unrelated, and the ordinary step's condition covers the rest.
             var isNewDataStopped = !hasMissedRestore[false].Any(member => member.IsResponding);
-            return restore.Restore.IsRollback && isNewDataStopped && hasMissedRestore[true].Any() ? CopyBeforeAnyStart : null;
+            var isRecentRollback = isRecent && restore.Restore.IsRollback;
+            return isRecentRollback && isNewDataStopped && hasMissedRestore[true].Any() ? CopyBeforeAnyStart : null;
         }
 
         // A member whose data differs soon after a restore was likely started with the old data.
