@@ -13,14 +13,13 @@ internal sealed class UnawaitedCalls
     /// <param name="errorBoundary">Receives the call's unexpected exception, which would otherwise go unobserved.</param>
     public void Add(Task call, ErrorBoundary errorBoundary) => _ = TrackAsync(call, errorBoundary);
 
-    /// <summary>Waits until no call is running. A process that exits sooner cancels them.</summary>
+    /// <summary>Waits until no call is running, or until the token is canceled. A process that exits sooner cancels the calls.</summary>
     public async Task WaitAsync(CancellationToken cancellationToken)
     {
         // A call that ends can leave further ones behind, as the fan-out through a proxy does.
-        while (_running.Keys.FirstOrDefault(call => !call.IsCompleted) is { } running)
+        while (!cancellationToken.IsCancellationRequested && _running.Keys.FirstOrDefault(call => !call.IsCompleted) is { } running)
         {
             await running.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            cancellationToken.ThrowIfCancellationRequested();
         }
     }
 
