@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics;
 /// <item><c>e</c> was started empty and has the same IDs. <c>n</c> is the same with new IDs.</item>
 /// <item><c>r</c> was restored with new IDs, and <c>u</c> is the same on etcd 3.5, which lists no name until a member starts.</item>
 /// <item><c>s</c> and <c>x</c> are each a cluster of their own, and <c>o</c> is another cluster that has been running and has keys.</item>
-/// <item><c>-</c> refuses connections, and <c>?</c> does not respond.</item>
+/// <item><c>-</c> refuses connections, and <c>?</c> does not respond. <c>!</c> accepts connections, and does not respond.</item>
 /// </list>
 /// </summary>
 internal sealed class DataIncident
@@ -66,10 +66,15 @@ internal sealed class DataIncident
     private EndpointSnapshot CreateEndpoint(char condition, int number)
     {
         var lastId = _lastMemberIds[number - 1];
-        if (condition is '-' or '?')
+        if (condition is '-' or '?' or '!')
         {
             var silent = condition == '-' ? TestEndpoints.Refusing(number) : TestEndpoints.Failing(number, FailureReason.Timeout, null);
-            return silent with { LastMemberId = lastId, Kind = lastId is null ? null : EndpointKind.Member };
+            return silent with
+            {
+                LastMemberId = lastId,
+                Kind = lastId is null ? null : EndpointKind.Member,
+                AcceptsConnections = condition == '!' ? true : silent.AcceptsConnections,
+            };
         }
 
         var (status, members) = Describe(condition, (ulong)number);

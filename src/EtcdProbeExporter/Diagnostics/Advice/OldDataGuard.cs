@@ -47,10 +47,10 @@ internal static class OldDataGuard
             }
 
             // Once the members with the new data are all stopped, as the runbook says, the next start decides which history survives.
-            // A later outage is more likely unrelated, and the ordinary step's condition covers the rest.
+            // The hold must end, because a member can stay down for good. A running one would form a quorum with the next to start.
             var isNewDataStopped = !hasMissedRestore[false].Any(member => member.IsResponding);
-            var isRecentRollback = isRecent && restore.Restore.IsRollback;
-            return isRecentRollback && isNewDataStopped && hasMissedRestore[true].Any() ? CopyBeforeAnyStart : null;
+            var isOldDataAtRisk = hasMissedRestore[true].Any(member => isRecent || member.Probes.AcceptsConnections == true);
+            return restore.Restore.IsRollback && isNewDataStopped && isOldDataAtRisk ? CopyBeforeAnyStart : null;
         }
 
         // A member whose data differs soon after a restore was likely started with the old data.
