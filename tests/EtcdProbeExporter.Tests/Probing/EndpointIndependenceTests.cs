@@ -30,7 +30,9 @@ public sealed class EndpointIndependenceTests
         using var stop = new CancellationTokenSource();
         var probing = prober.RunAsync(stop.Token);
 
-        // The warm-up uses real connections, so either endpoint may begin its schedule later, and with a connection that has timed out.
+        // The warm-up uses real connections, so either endpoint may begin its schedule later. It reports no events, so the clock also
+        // waits for the connection. One that seems idle for two timeouts is replaced, which fails the probe in flight.
+        var connection = prober.Endpoints.Single(endpoint => endpoint.Endpoint.Address == healthy.Address).Endpoint.Connection;
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while (GetEvents<ProbeEvent.Skipped>(hung).Count < 10 || GetResultsSinceFirstSuccess(healthy).Count < 50)
         {
@@ -38,7 +40,8 @@ public sealed class EndpointIndependenceTests
             _time.Advance(TimeSpan.FromMilliseconds(100));
             await Task.Yield();
             await Condition.EventuallyAsync(
-                () => GetEvents<ProbeEvent.Started>(healthy).Count == GetEvents<ProbeEvent.Finished>(healthy).Count,
+                () => connection.Current.Connection.IdleSince is null
+                    && GetEvents<ProbeEvent.Started>(healthy).Count == GetEvents<ProbeEvent.Finished>(healthy).Count,
                 "the healthy member has responded");
         }
 
