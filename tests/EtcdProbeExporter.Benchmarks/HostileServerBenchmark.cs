@@ -13,11 +13,17 @@ internal sealed class HostileServerBenchmark(BenchmarkCluster cluster)
 
     public async Task RunAsync()
     {
-        await MeasureAsync(null); // Warms up the JIT.
+        // Tiered compilation goes on for many seconds, and its CPU time would otherwise count in the baseline and the first rows.
+        var servers = FrameFloods.All.Concat(BrokenServers.All).ToList();
+        foreach (var server in servers)
+        {
+            await MeasureAsync(server);
+        }
+
         var alone = await MeasureAsync(null);
         Console.WriteLine("| server | healthy p50, relative | healthy max, relative | added CPU, cores | slowest call, in timeouts |");
         Console.WriteLine("|---|---:|---:|---:|---:|");
-        foreach (var server in FrameFloods.All.Concat(BrokenServers.All))
+        foreach (var server in servers)
         {
             var (median, max, cores, slowest) = await MeasureAsync(server);
             Console.WriteLine(Invariant(
