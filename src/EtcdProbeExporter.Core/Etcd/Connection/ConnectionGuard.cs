@@ -26,6 +26,7 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
     private int _calls;
     private int _synchronousReads;
     private long _writingSince; // 0 when no write is in progress.
+    private bool _isPrefaceSent;
     private volatile bool _isClosing;
 
     public delegate ValueTask<int> ReadCallback(Memory<byte> buffer, CancellationToken cancellationToken);
@@ -39,7 +40,11 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
     /// Records that the handler is closing the stream. The pending read then throws or returns 0, and neither result is blamed on the
     /// server.
     /// </summary>
-    public void OnClosing() => _isClosing = true;
+    public void OnClosing()
+    {
+        _isClosing = true;
+        trace.MarkEnded();
+    }
 
     // Every connection always has a pending read. Without pooling, thousands of state machines would reach gen2, which is expensive to
     // collect.
@@ -93,6 +98,15 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
     /// </summary>
     public async ValueTask WriteAsync(WriteCallback inner, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
+        // A request can carry a password, and a port that does not respond in plaintext may require TLS. Like etcdctl, send only the
+        // connection preface until the server's first frame arrives (grpc-go internal/transport/http2_client.go, readServerPreface).
+        // The handler's first write is that preface and nothing else (dotnet/runtime, Http2Connection.SetupAsync).
+        if (_isPrefaceSent && !trace.UsesTls && !await trace.FirstFrameReceived.WaitAsync(cancellationToken))
+        {
+            return;
+        }
+
+        _isPrefaceSent = true;
         Volatile.Write(ref _writingSince, time.GetTimestamp());
         try
         {

@@ -17,6 +17,7 @@ internal sealed class ConnectionTrace(
 
     private GrpcFailure? _failure;
     private readonly TaskCompletionSource _goAwayReceived = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<bool> _firstFrameReceived = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile byte[] _firstBytes = [];
     private volatile bool _hasResponded;
     private volatile bool _wasAborted;
@@ -30,6 +31,11 @@ internal sealed class ConnectionTrace(
     /// Completes when the server sends GOAWAY, which announces that it will close the connection after the pending calls.
     /// </summary>
     public Task GoAwayReceived => _goAwayReceived.Task;
+
+    /// <summary>Completes with true when the server's first HTTP/2 frame arrives, or with false if the connection ends first.</summary>
+    public Task<bool> FirstFrameReceived => _firstFrameReceived.Task;
+
+    public bool UsesTls => usesTls;
 
     /// <summary>Whether any call received a response on this connection, including an error response.</summary>
     public bool HasResponded => _hasResponded;
@@ -47,6 +53,8 @@ internal sealed class ConnectionTrace(
     public bool WasAbandonedByHandler => Failure is null && Meter.GoAwayCode is null;
 
     public void MarkResponded() => _hasResponded = true;
+
+    public void MarkEnded() => _firstFrameReceived.TrySetResult(false);
 
     /// <summary>Returns the failure to report for a closed connection when no more specific error is available.</summary>
     public GrpcFailure GetFinalFailure() => Failure ?? GetGoAwayFailure() ?? ProtocolViolation;
@@ -75,6 +83,11 @@ internal sealed class ConnectionTrace(
         if (!isSniffingComplete && ProtocolSniffer.CheckHttp2(_firstBytes, isClosed: false) is { } failure)
         {
             return Abort(failure);
+        }
+
+        if (_firstBytes.Length >= Http2FrameMeter.HeaderSize)
+        {
+            _firstFrameReceived.TrySetResult(true);
         }
 
         // Fail the connection here. Otherwise the handler would keep it and dial another for the waiting calls, and the failure reason
@@ -128,5 +141,10 @@ internal sealed class ConnectionTrace(
             + (usesTls ? "a port without TLS)" : "a TLS port that requires https)"),
         ConnectionProblem.ClosedWithoutResponse);
 
-    private GrpcFailure RecordFirstFailure(GrpcFailure failure) => Interlocked.CompareExchange(ref _failure, failure, null) ?? failure;
+    private GrpcFailure RecordFirstFailure(GrpcFailure failure)
+    {
+        var earlier = Interlocked.CompareExchange(ref _failure, failure, null);
+        MarkEnded();
+        return earlier ?? failure;
+    }
 }

@@ -8,7 +8,8 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// </summary>
 internal sealed class Http2FrameMeter
 {
-    private const int HeaderSize = 9;
+    public const int HeaderSize = 9;
+
     private const int GoAwaySize = HeaderSize + 8; // The payload starts with the last stream ID and the error code.
     private const int MinUsefulDataSize = 256;
     private const byte DataFrame = 0;

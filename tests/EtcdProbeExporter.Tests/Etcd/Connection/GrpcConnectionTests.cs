@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.TestSupport.Hostile;
 using Etcdserverpb;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http;
@@ -38,6 +39,42 @@ public sealed class GrpcConnectionTests
             .And.Contain("te", "trailers").And.Contain("content-type", "application/grpc").And.Contain("grpc-accept-encoding", "identity,")
             .And.Contain("grpc-timeout", "21000m").And.Contain("token", "secret").And.ContainKey("user-agent");
         requestHeaders.Should().NotContainKey("traceparent").And.NotContainKey("content-length").And.NotContainKey("accept-encoding");
+    }
+
+    /// <summary>A port that requires TLS and a frozen member both send nothing. The frozen member can still respond later.</summary>
+    [Fact]
+    public async Task Plaintext_request_is_not_sent_before_the_first_frame_of_the_server()
+    {
+        var time = new ManualTimeProvider();
+        RawConnection? accepted = null;
+        var requestReceived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var server = new RawServer(peer =>
+        {
+            peer.ReadPreface();
+            accepted = peer;
+            while (true)
+            {
+                var stream = peer.WaitForRequest();
+                requestReceived.TrySetResult();
+                peer.Send(
+                    RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders, stream, RawFrames.OkHeaders),
+                    RawFrames.Frame(RawFrames.Data, 0, stream, RawFrames.Message([])),
+                    RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders | RawFrames.EndStream, stream, RawFrames.OkTrailers));
+            }
+        });
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, time);
+
+        var call = connection.StatusAsync(LongTimeout);
+        await Condition.EventuallyAsync(() => accepted is not null, "the server has the preface");
+        await Task.WhenAny(requestReceived.Task, Task.Delay(300)); // Nothing signals that a request is being held back.
+        requestReceived.Task.IsCompleted.Should().BeFalse();
+        time.Advance(LongTimeout);
+        (await call).Failure.Should().Be(GrpcFailure.DeadlineExceeded("no response within 20s"));
+
+        accepted!.Send(RawFrames.EmptySettings, RawFrames.Frame(RawFrames.Settings, RawFrames.Ack));
+
+        (await connection.StatusAsync(LongTimeout)).Failure.Should().BeNull();
+        server.AcceptedCount.Should().Be(1);
     }
 
     /// <summary>Sequential and concurrent responses of the maximum size must not be mistaken for a flood.</summary>
