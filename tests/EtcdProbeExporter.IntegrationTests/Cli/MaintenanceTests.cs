@@ -50,6 +50,27 @@ public sealed class MaintenanceTests : IDisposable
         impatient.Errors.Should().ContainAll("cluster default: the failure tolerance is 0", "Gave up before restarting m0.");
     }
 
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(3, 1)]
+    [InlineData(4, 1)]
+    [InlineData(5, 2)]
+    public async Task Rolling_restart_requires_the_failure_tolerance_of_all_its_members(int memberCount, int tolerance)
+    {
+        var members = string.Join(' ', Enumerable.Range(0, memberCount).Select(i => $"m{i}=m{i}.invalid:2379"));
+
+        // The first check passes, so that the second one runs with a shorter list.
+        await using var shell = StartShell($$"""
+            etcd-probe-exporter() { echo "$*" >>checks; [ "$(wc -l <checks)" -lt 2 ] || return 2; }
+            etcdctl() { printf '"MemberID" : 1\n"Leader" : 2\n'; }
+            ssh() { :; }
+            {{ReadRestartLoop(members)}}
+            """);
+        await shell.WaitForExitAsync();
+
+        File.ReadLines(GetPath("checks")).Should().HaveCount(2).And.AllSatisfy(check => check.Should().Contain($"tolerance {tolerance} "));
+    }
+
     [EtcdFact]
     public async Task Rolling_restart_stops_after_a_member_has_lost_its_JSON_gateway()
     {
@@ -160,9 +181,11 @@ public sealed class MaintenanceTests : IDisposable
     private static string ReadRestartLoop(EtcdCluster etcd)
     {
         var members = string.Join(' ', etcd.Members.Select(member => $"{member.Name}={member.Endpoint}"));
-        var loop = Regex.Replace(Manual.ReadBlock(Page, "wait_for_cluster"), @"members=\(etcd1=.*\)", $"members=({members})");
-        return $"etcdctl() {{ '{etcd.Release.Etcdctl}' \"$@\"; }}\n{loop}";
+        return $"etcdctl() {{ '{etcd.Release.Etcdctl}' \"$@\"; }}\n{ReadRestartLoop(members)}";
     }
+
+    private static string ReadRestartLoop(string members) =>
+        Regex.Replace(Manual.ReadBlock(Page, "wait_for_cluster"), @"members=\(etcd1=.*\)", $"members=({members})");
 
     private static string[] ReadEtcdctlArguments(string command, string placeholder = " ", string value = " ") =>
         File.ReadLines(Path.Combine(Repository.Root, Page)).Select(line => line.Trim())

@@ -29,9 +29,11 @@ public sealed class RejectedLoginTests : IDisposable
         var check = await ExporterProcess.RunAsync(
         [
             "check", "--endpoints", etcd.Endpoints, "--probe.timeout", ExporterProcess.LongTimeout, "--rules.values", values.Path, .. Login,
+            "--min-failure-tolerance", "1", "--fail-on", "critical",
         ]);
 
         check.ExitCode.Should().Be(1);
+        check.Errors.Should().Contain("m2 rejected the credentials");
         check.Output.Should().ContainAll("rejects the exporter's login", Error, "priv-key").And.NotContain("Cause not determined");
 
         await etcd.Members[1].StopAsync();

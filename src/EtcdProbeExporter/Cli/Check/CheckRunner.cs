@@ -168,12 +168,23 @@ internal static class CheckRunner
 
         var problem = tolerance switch
         {
-            _ when tolerance >= required => required > 0 ? FindJsonGatewayProblem(report.State) : null,
+            >= 0 when required == 0 => null,
+            _ when tolerance >= required => FindRejectedLogins(report.State) ?? FindJsonGatewayProblem(report.State),
             null => "the failure tolerance is unknown. It requires a leader, the member list and an endpoint for each voting member",
             < 0 => "quorum is lost",
             _ => $"the failure tolerance is {tolerance}",
         };
         return problem is null ? null : $"{CheckSettings.MinFailureTolerance.Flag} {required}: cluster {report.Name}: {problem}";
+    }
+
+    /// <summary>Such a member still votes, so the failure tolerance would let a rollout break the logins of every member.</summary>
+    private static string? FindRejectedLogins(ClusterState state)
+    {
+        var rejecting = state.View.Voters?.Where(voter => voter.Endpoint?.State == EndpointState.Unauthorized) ?? [];
+        List<string> names = [.. rejecting.Select(voter => voter.DisplayName)];
+        return names.Count == 0
+            ? null
+            : $"{DisplayFormat.JoinNames(names)} rejected the credentials, and restarting further members could lock out all clients";
     }
 
     /// <summary>

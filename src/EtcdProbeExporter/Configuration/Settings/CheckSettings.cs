@@ -33,7 +33,7 @@ internal static class CheckSettings
         new ValueParser<int?>("number", raw =>
             ValueParsers.ParseWholeNumber(raw.Text) is { } number ? (number, null) : (null, "expected a whole number from 0")),
         "Exit with code 1 unless at least this many more voting members can fail. An unknown failure tolerance fails too. "
-            + "With 1 or more, so does a JSON gateway that is a problem.",
+            + "With 1 or more, so does a member that rejects the credentials, or a JSON gateway that is a problem.",
         check => check.MinFailureTolerance, (check, number) => check with { MinFailureTolerance = number },
         defaultDescription: "none");
 

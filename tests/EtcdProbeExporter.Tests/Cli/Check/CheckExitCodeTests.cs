@@ -7,6 +7,7 @@ using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Checks.Credentials;
 using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -54,6 +55,21 @@ public sealed class CheckExitCodeTests
         var error = CheckRunner.GetToleranceError(new ClusterReport(new Diagnosis(state, [], null)), required);
 
         (error?.Split(": ")[^1].Split(". ")[0]).Should().Be(problem);
+    }
+
+    [Theory]
+    [InlineData(true, 1, "*m3 rejected the credentials*")]
+    [InlineData(true, 0, "none")]
+    [InlineData(false, 1, "none")]
+    public void Required_failure_tolerance_fails_while_a_member_rejects_logins(bool rejectsLogins, int required, string expected)
+    {
+        var third = rejectsLogins ? EndpointState.Unauthorized : EndpointState.Slow;
+        var state = TestClusters.CreateState(TestClusters.Healthy().Probes.Endpoints, stateOverrides: (3, third, null));
+
+        var error = CheckRunner.GetToleranceError(new ClusterReport(new Diagnosis(state, [], null)), required);
+
+        state.View.FailureTolerance.Should().Be(1);
+        (error ?? "none").Should().Match(expected);
     }
 
     [Fact]
