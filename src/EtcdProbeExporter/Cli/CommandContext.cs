@@ -97,7 +97,8 @@ internal sealed record CommandContext(ParsedCommandLine Arguments, CliEnvironmen
             return Fail(error, ExitCode.Usage);
         }
 
-        return await command(new LoadedConfiguration(configuration, ReloadAsync, loaded.Warnings), Environment, cancellationToken);
+        var initial = new LoadedConfiguration(configuration, ReloadAsync, loaded.Warnings, loaded.CredentialErrors);
+        return await command(initial, Environment, cancellationToken);
 
         async Task<ConfigurationResult> ReloadAsync() =>
             resources.ValidateReload(await discovery.AddEndpointsAsync(loader.Reload(), cancellationToken));
@@ -112,7 +113,10 @@ internal delegate Task<int> HostedCommand(LoadedConfiguration loaded, CliEnviron
 /// SIGHUP and POST /-/reload.
 /// </summary>
 internal sealed record LoadedConfiguration(
-    ExporterConfiguration Configuration, Func<Task<ConfigurationResult>> Reload, IReadOnlyList<string> Warnings)
+    ExporterConfiguration Configuration,
+    Func<Task<ConfigurationResult>> Reload,
+    IReadOnlyList<string> Warnings,
+    IReadOnlyDictionary<string, IReadOnlyList<ConfigurationError>> CredentialErrors)
 {
     /// <summary>The credentials from the command line, for <c>check</c> only. See <see cref="AuthSettings.FromFlags"/>.</summary>
     public AuthConfiguration? CommandLineUser { get; init; }

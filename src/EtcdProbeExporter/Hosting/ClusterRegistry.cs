@@ -21,15 +21,15 @@ internal sealed class ClusterRegistry(
     public IReadOnlyList<ClusterConfiguration> Configurations => [.. _clusters.Select(cluster => cluster.Context.Configuration)];
 
     /// <summary>
-    /// Returns whether this configuration would continue or replace a cluster that has usable credentials. A renamed cluster is
-    /// recognized by its addresses, unless the name is that of another cluster.
+    /// Returns the running cluster that this configuration would continue or replace. A renamed cluster is recognized by its addresses,
+    /// unless the name is that of another cluster.
     /// </summary>
-    public bool IsProbing(ClusterConfiguration cluster)
+    public ClusterContext? FindRunning(ClusterConfiguration cluster)
     {
         var clusters = _clusters;
         var running = clusters.Find(c => c.Context.Name == cluster.Name)
             ?? clusters.Find(c => cluster.SharesAddressWith(c.Context.Configuration.Endpoints));
-        return running is { Context.Credentials.LoadError: null };
+        return running?.Context;
     }
 
     /// <summary>
@@ -50,7 +50,7 @@ internal sealed class ClusterRegistry(
             }
 
             var context = contexts.Create(cluster, probe);
-            if (context.Credentials.LoadError is { } error && IsProbing(cluster))
+            if (context.Credentials.LoadError is { } error && FindRunning(cluster) is { Credentials.LoadError: null })
             {
                 return $"cluster {cluster.Name}: {error}";
             }

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Web;
@@ -20,6 +21,7 @@ internal sealed class ExporterService(
     private readonly SemaphoreSlim _reloadLock = new(0, 1); // Serializes reloads. It is closed before startup and after shutdown.
 
     private volatile ConfigurationResult? _lastAttempt; // The latest reload attempt, or null if there has been none.
+    private volatile IReadOnlyDictionary<string, IReadOnlyList<ConfigurationError>> _credentialErrors = loaded.CredentialErrors;
     private Task _pollingTask = Task.CompletedTask;
 
     public string Version => BuildInformation.Current.Version;
@@ -101,7 +103,7 @@ internal sealed class ExporterService(
     private static (IReadOnlyList<string> Errors, IReadOnlyList<ClusterConfiguration> Clusters) GetContent(ConfigurationResult result) =>
         ([.. result.Errors.Select(e => e.ToString())], result.Configuration?.Clusters ?? []);
 
-    /// <summary>Loads the configuration. It is invalid if a cluster that is being probed could not start with it.</summary>
+    /// <summary>Loads the configuration. It is invalid if it adds a credential error.</summary>
     private async Task<ConfigurationResult> LoadAsync()
     {
         var result = await loaded.Reload();
@@ -110,11 +112,21 @@ internal sealed class ExporterService(
             return result;
         }
 
-        var credentialErrors = result.Configuration.Clusters
-            .Where(cluster => result.CredentialErrors.ContainsKey(cluster.Name) && registry.IsProbing(cluster))
-            .SelectMany(cluster => result.CredentialErrors[cluster.Name])
-            .ToList();
-        return credentialErrors.Count == 0 ? result : result with { Configuration = null, Errors = credentialErrors };
+        List<ConfigurationError> added = [.. result.Configuration.Clusters.SelectMany(cluster => FindAddedErrors(cluster, result))];
+        return added.Count == 0 ? result : result with { Configuration = null, Errors = added };
+    }
+
+    /// <summary>Returns the cluster's credential errors, except those about files that have been unusable since the start.</summary>
+    private IEnumerable<ConfigurationError> FindAddedErrors(ClusterConfiguration cluster, ConfigurationResult result)
+    {
+        var credentialErrors = result.CredentialErrors.GetValueOrDefault(cluster.Name, []);
+        if (credentialErrors.Count == 0 || registry.FindRunning(cluster) is not { Credentials.LoadError: not null } running)
+        {
+            return credentialErrors;
+        }
+
+        var knownFiles = _credentialErrors.GetValueOrDefault(running.Name, []).Select(error => error.Value);
+        return credentialErrors.Where(error => !knownFiles.Contains(error.Value));
     }
 
     private async Task<IReadOnlyList<string>> LoadAndApplyAsync()
@@ -133,6 +145,7 @@ internal sealed class ExporterService(
             }
 
             await registry.ApplyPreparedAsync();
+            _credentialErrors = result.CredentialErrors;
             return [];
         }
         catch (Exception e)

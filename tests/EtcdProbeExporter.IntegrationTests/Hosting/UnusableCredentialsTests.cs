@@ -60,7 +60,7 @@ public sealed class UnusableCredentialsTests : IDisposable
     }
 
     [EtcdFact]
-    public async Task Reload_is_refused_only_if_it_would_break_a_running_cluster()
+    public async Task Reload_is_refused_only_if_it_adds_a_credential_error()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
         const string Missing = "auth: { username: a, password_file: password }";
@@ -75,6 +75,9 @@ public sealed class UnusableCredentialsTests : IDisposable
         await using var exporter = await StartExporterAsync();
 
         var added = $"name: added, endpoints: [127.0.0.1:{Ports.Next()}]";
+        (await ReloadAsync(good, down, $"{added}, {Missing}")).Should().Be(HttpStatusCode.InternalServerError);
+        (await ReloadAsync(good, $"{down}, tls: {{ ca_file: typo }}")).Should().Be(HttpStatusCode.InternalServerError);
+        (await ReloadAsync(added, good, $"{down}, probe: {{ watch: false }}")).Should().Be(HttpStatusCode.OK);
         (await ReloadAsync(good, down, added)).Should().Be(HttpStatusCode.OK);
         (await ReloadAsync($"{good}, {Missing}", down, added)).Should().NotBe(HttpStatusCode.OK);
         (await ReloadAsync($"name: renamed, endpoints: [{etcd.Endpoints}], {Missing}", down, added)).Should().NotBe(HttpStatusCode.OK);
