@@ -31,7 +31,8 @@ internal static class JsonGatewayMetrics
             "1 while the endpoint's JSON gateway fails, and absent otherwise. "
                 + "The reason label is not_found, common_name, unavailable, timeout, connect or other. "
                 + "The expected label is configured if probe.json_gateway is true, and observed if a gateway of the cluster has worked. "
-                + "It is unknown if none has since the exporter started, and no for a load balancer that has never served it.",
+                + "It is unknown if none has since the exporter started, "
+                + "and no for a load balancer or an older etcd release that has never served it.",
             [Label.Reason, "expected"],
             source => source.Failing is { } failing ? [failing.Failure.Kind.Label(), failing.Expectation.Label()] : null);
 

@@ -143,7 +143,7 @@ internal static class UpgradeHealth
         }
 
         // The storage version follows the cluster version, which increases once the last member has been upgraded.
-        var behind = running.Members.Where(m => EtcdReleaseNotes.ParseVersion(m.Status.StorageVersion ?? "") is { } storage
+        var behind = running.Members.Where(m => EtcdVersion.Parse(m.Status.StorageVersion ?? "") is { } storage
             && UpgradeTarget.ToMinorVersion(storage) < UpgradeTarget.ToMinorVersion(m.Release)).ToList();
         if (behind.Count > 0 && running.IsSameMinorVersion && downgrades.Count == 0)
         {

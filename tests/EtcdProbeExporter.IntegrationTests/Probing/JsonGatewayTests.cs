@@ -95,7 +95,7 @@ public sealed class JsonGatewayTests
         member.ExtraArguments = ["--cert-file", serverOnly.CertFile, "--key-file", serverOnly.KeyFile];
         member.Start();
 
-        await WaitForFindingAsync(exporter, Page, "HTTP 503: ", "clientAuth");
+        await WaitForFindingAsync(exporter, Page, "HTTP 503: ", "cannot connect to its own member");
 
         foreach (var command in ProbeUser.SetupCommands)
         {

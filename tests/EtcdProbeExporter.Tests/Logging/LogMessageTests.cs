@@ -65,6 +65,8 @@ public sealed class LogMessageTests
             "133: cluster",
             "134: cluster error",
             "140: endpoint cluster",
+            "141: endpoint cluster reason detail",
+            "142: endpoint cluster",
             "200: warning",
             "202: address endpoints clusters",
             "203: error",

@@ -1176,7 +1176,6 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           json_gateway_disabled: "Check whether the JSON gateway is turned off in the flags or the configuration file of member {member}, and pause any rollout of that change. Then follow {EtcdJsonGatewayFailing: Mitigation}."
-          json_gateway_disconnected: "Check whether the certificate of member {member} lacks the clientAuth usage, and pause any rollout of it. Then follow {EtcdJsonGatewayFailing: Mitigation}."
           json_gateway_hung: "Compare the number of watches on member {member} with its max-concurrent-streams. Then follow {EtcdJsonGatewayFailing: Mitigation}."
           json_gateway_unreachable: "Check whether listen-client-http-urls has moved the JSON gateway of member {member} to another port. Then follow {EtcdJsonGatewayFailing: Mitigation}."
           json_gateway_common_name: "Check whether the certificates of the JSON gateway's clients have a common name, as the exporter's does. Then follow {EtcdJsonGatewayFailing: Mitigation}."

@@ -50,4 +50,8 @@ internal enum EventKind
     /// <summary>The exporter started, stopped or was paused, or the system clock was set.</summary>
     [JsonStringEnumMemberName("exporter")]
     Exporter,
+
+    /// <summary>An endpoint's JSON gateway became a problem, or works again.</summary>
+    [JsonStringEnumMemberName("json_gateway")]
+    JsonGateway,
 }

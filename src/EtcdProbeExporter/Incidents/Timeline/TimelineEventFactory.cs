@@ -9,6 +9,8 @@ using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Health.SplitBrain;
 using EtcdProbeExporter.Health.Stalls;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.JsonGateway;
+using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Incidents.Timeline;
 
@@ -27,6 +29,7 @@ internal static class TimelineEventFactory
         .. GetMembershipEvents(previous.State, current.State),
         .. current.State.Changes.Violations.Select(
             v => Create(current.State, EventKind.Violation, $"a consistency guarantee was violated ({v.Kind.Label()}): {v.Description}")),
+        .. GetJsonGatewayEvents(previous.State, current.State),
         .. GetCertificateEvents(previous, current),
         .. GetCredentialEvents(previous.State, current.State),
     ];
@@ -289,6 +292,28 @@ internal static class TimelineEventFactory
                 yield return Create(current, EventKind.Membership, $"member {MemberNames.Format(member.Id, list)} {change}");
             }
         }
+    }
+
+    private static IEnumerable<TimelineEvent> GetJsonGatewayEvents(ClusterState previous, ClusterState current)
+    {
+        foreach (var endpoint in current.Endpoints)
+        {
+            var wasProblem = previous.JsonGateways?.LastFailures.GetValueOrDefault(endpoint.Label) is { IsProblem: true };
+            if (!wasProblem && current.JsonGateways?.LastFailures.GetValueOrDefault(endpoint.Label) is { IsProblem: true } problem)
+            {
+                yield return CreateEvent(endpoint, $"is failing JSON gateway requests: {problem.Failure}");
+            }
+            else if (wasProblem && JsonGatewayState.FindResult(endpoint) is { Failure: null })
+            {
+                yield return CreateEvent(endpoint, "serves JSON gateway requests again");
+            }
+        }
+
+        TimelineEvent CreateEvent(EndpointHealth endpoint, string change) =>
+            Create(current, EventKind.JsonGateway, $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.View)} {change}") with
+            {
+                Endpoint = endpoint.Label,
+            };
     }
 
     private static IEnumerable<TimelineEvent> GetCertificateEvents(Diagnosis previous, Diagnosis current)

@@ -74,12 +74,13 @@ internal sealed class JsonGatewayClient : IDisposable
     private static JsonGatewayFailure? Classify(HttpStatusCode status, ReadOnlyMemory<byte> body, string token)
     {
         // Another server, such as a load balancer's default page, may also return 200. Every etcd response has a header.
-        if (status == HttpStatusCode.OK && body.Span.IndexOf("\"header\""u8) >= 0)
+        if (status == HttpStatusCode.OK && FindJsonProperty(body, "header") is not null)
         {
             return null;
         }
 
-        var message = Sanitize(FindJsonMessage(body) ?? Encoding.UTF8.GetString(body.Span), token);
+        // The gateway returns a gRPC error as JSON. Those of etcd's HTTP server are plain text.
+        var message = Sanitize(FindJsonProperty(body, "message") ?? Encoding.UTF8.GetString(body.Span), token);
         var kind = status switch
         {
             HttpStatusCode.NotFound => JsonGatewayFailureKind.NotFound,
@@ -91,8 +92,8 @@ internal sealed class JsonGatewayClient : IDisposable
         return new JsonGatewayFailure(kind, (int)status, message);
     }
 
-    /// <summary>The gateway returns a gRPC error as JSON. Those of etcd's HTTP server are plain text, and yield null.</summary>
-    private static string? FindJsonMessage(ReadOnlyMemory<byte> body)
+    /// <summary>Returns the property's value as text, or null unless the body is a JSON object that has the property.</summary>
+    private static string? FindJsonProperty(ReadOnlyMemory<byte> body, string name)
     {
         if (body.Span is not [(byte)'{', ..])
         {
@@ -102,7 +103,7 @@ internal sealed class JsonGatewayClient : IDisposable
         try
         {
             using var json = JsonDocument.Parse(body);
-            return json.RootElement.TryGetProperty("message", out var message) ? message.GetString() : null;
+            return json.RootElement.TryGetProperty(name, out var value) ? value.ToString() : null;
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
@@ -5,33 +7,67 @@ namespace EtcdProbeExporter.Probing.JsonGateway;
 
 /// <summary>The JSON gateways of a cluster at one evaluation.</summary>
 /// <param name="IsProbed">False if probe.json_gateway is false.</param>
-/// <param name="IsAnyWorking">Whether the latest read through some endpoint's gateway succeeded.</param>
-/// <param name="Failing">The endpoints whose gateway fails while gRPC works.</param>
-internal sealed record JsonGatewayState(bool IsProbed, bool IsAnyWorking, IReadOnlyList<FailingJsonGateway> Failing)
+internal sealed record JsonGatewayState(bool IsProbed)
 {
+    /// <summary>Whether the latest read through some endpoint's gateway succeeded.</summary>
+    public bool IsAnyWorking { get; private init; }
+
+    /// <summary>The endpoints whose gateway fails while gRPC works.</summary>
+    public IReadOnlyList<FailingJsonGateway> Failing { get; private init; } = [];
+
+    /// <summary>The same as <see cref="Failing"/> by label, but a failure stays while its endpoint has no result.</summary>
+    public IReadOnlyDictionary<string, FailingJsonGateway> LastFailures { get; private init; } =
+        ImmutableDictionary<string, FailingJsonGateway>.Empty;
+
+    /// <summary>The labels of the endpoints whose gateway has ever worked, and the minor release that they last did so on.</summary>
+    private ImmutableDictionary<string, Version?> Worked { get; init; } = [];
+
     public IEnumerable<FailingJsonGateway> Problems => Failing.Where(gateway => gateway.IsProblem);
 
     /// <summary>Whether a gateway is a problem, none works, and the failure does not depend on the exporter's own certificate.</summary>
     public bool IsOutage => !IsAnyWorking && Problems.Any(gateway =>
         gateway.Expectation == JsonGatewayExpectation.Configured || gateway.Failure.Kind != JsonGatewayFailureKind.CommonName);
 
+    /// <summary>Returns the gateways at the next evaluation.</summary>
     /// <param name="setting">The value of probe.json_gateway, or null if it is not set.</param>
-    /// <param name="worked">The labels of the endpoints whose gateway has ever worked, including now.</param>
-    public static JsonGatewayState Evaluate(ClusterState state, bool? setting, IReadOnlySet<string> worked)
+    public JsonGatewayState Update(ClusterState state, bool? setting)
     {
-        var isAnyWorking = false;
+        if (setting == false)
+        {
+            return new JsonGatewayState(IsProbed: false); // This forgets the gateways, so that one can be removed on purpose.
+        }
+
+        var worked = Worked;
+        List<EndpointHealth> working = [.. state.Endpoints.Where(endpoint => FindResult(endpoint) is { Failure: null })];
+        foreach (var endpoint in working)
+        {
+            worked = worked.SetItem(endpoint.Label, FindMinorRelease(endpoint) ?? worked.GetValueOrDefault(endpoint.Label));
+        }
+
         List<FailingJsonGateway> failing = [];
+        Dictionary<string, FailingJsonGateway> lastFailures = [];
         foreach (var endpoint in state.Endpoints)
         {
             var result = FindResult(endpoint);
-            isAnyWorking |= result is { Failure: null };
             if (result?.Failure is { } failure)
             {
-                failing.Add(new FailingJsonGateway(endpoint, failure, GetExpectation(endpoint, state, setting, worked)));
+                var gateway = new FailingJsonGateway(endpoint, failure, GetExpectation(endpoint, state, setting, worked));
+                failing.Add(gateway);
+                lastFailures.Add(endpoint.Label, gateway);
+            }
+            else if (result is null && LastFailures.TryGetValue(endpoint.Label, out var last))
+            {
+                lastFailures.Add(endpoint.Label, last);
             }
         }
 
-        return new JsonGatewayState(setting != false, isAnyWorking, failing);
+        return new JsonGatewayState(IsProbed: true)
+        {
+            IsAnyWorking = working.Count > 0,
+            Failing = failing,
+            LastFailures = lastFailures,
+            Worked = worked,
+        };
     }
 
     /// <summary>Returns the endpoint's current result, or null if it has none or belongs to another cluster.</summary>
@@ -39,7 +75,7 @@ internal sealed record JsonGatewayState(bool IsProbed, bool IsAnyWorking, IReadO
         endpoint.State == EndpointState.Foreign ? null : endpoint.Probes.OptionalResults.Find<JsonGatewayResult>();
 
     private static JsonGatewayExpectation GetExpectation(
-        EndpointHealth endpoint, ClusterState state, bool? setting, IReadOnlySet<string> worked)
+        EndpointHealth endpoint, ClusterState state, bool? setting, ImmutableDictionary<string, Version?> worked)
     {
         if (setting == true)
         {
@@ -51,17 +87,44 @@ internal sealed record JsonGatewayState(bool IsProbed, bool IsAnyWorking, IReadO
             return JsonGatewayExpectation.Unknown;
         }
 
-        return !worked.Contains(endpoint.Label) && MayBeLoadBalancer(endpoint, state)
+        if (worked.ContainsKey(endpoint.Label))
+        {
+            return JsonGatewayExpectation.Observed;
+        }
+
+        return MayBeLoadBalancer(endpoint, state) || IsOlderThanAll(endpoint, worked.Values)
             ? JsonGatewayExpectation.No
             : JsonGatewayExpectation.Observed;
     }
 
-    /// <summary>A load balancer looks like a second address of one member until it has reached another.</summary>
+    /// <summary>An upgrade can add the gateway: with --config-file, it is off by default on etcd 3.4 and on by default on 3.5.</summary>
+    private static bool IsOlderThanAll(EndpointHealth endpoint, IEnumerable<Version?> releases) =>
+        FindMinorRelease(endpoint) is { } own && releases.All(release => release is not null && own < release);
+
+    private static Version? FindMinorRelease(EndpointHealth endpoint) =>
+        endpoint.Probes.Status is { } status && EtcdVersion.Parse(status.Version) is { } release
+            ? UpgradeTarget.ToMinorVersion(release)
+            : null;
+
+    /// <summary>A load balancer looks like another address of one member until it has reached a second member.</summary>
     private static bool MayBeLoadBalancer(EndpointHealth endpoint, ClusterState state)
     {
-        var isSecondAddress = state.Endpoints.Any(other => other.Label != endpoint.Label && other.LastMemberId == endpoint.LastMemberId)
-            && !ClusterMember.IsOwnAddress(endpoint.Probes.Address.Authority, state.View.MemberList);
-        return endpoint.Probes.Kind == EndpointKind.Gateway || isSecondAddress;
+        if (endpoint.Probes.Kind == EndpointKind.Gateway)
+        {
+            return true;
+        }
+
+        if (IsMemberAddress(endpoint))
+        {
+            return false;
+        }
+
+        // Discovery adds no second address for the member behind a configured one. If no endpoint has an advertised address, the user
+        // has likely listed every member under another name.
+        return (state.UsesDiscovery && state.Endpoints.Any(IsMemberAddress))
+            || state.Endpoints.Any(other => other.Label != endpoint.Label && other.LastMemberId == endpoint.LastMemberId);
+
+        bool IsMemberAddress(EndpointHealth other) => ClusterMember.IsOwnAddress(other.Probes.Address.Authority, state.View.MemberList);
     }
 }
 
@@ -83,6 +146,6 @@ internal enum JsonGatewayExpectation
     /// <summary>No gateway of the cluster has worked since the exporter started. Prometheus may remember one that did.</summary>
     Unknown,
 
-    /// <summary>The endpoint is a load balancer that has never served it, and may forward only gRPC.</summary>
+    /// <summary>It has never worked on this endpoint, which runs an older release or may be a load balancer for gRPC only.</summary>
     No,
 }

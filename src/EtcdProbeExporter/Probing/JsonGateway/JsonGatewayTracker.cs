@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Health;
@@ -6,30 +5,33 @@ using EtcdProbeExporter.Monitoring;
 
 namespace EtcdProbeExporter.Probing.JsonGateway;
 
-/// <summary>Remembers which JSON gateways have worked, also across reloads, and adds a <see cref="JsonGatewayState"/>.</summary>
-internal sealed class JsonGatewayTracker(ClusterMonitor monitor) : IEvidenceCollector
+/// <summary>Keeps the <see cref="JsonGatewayState"/>, also across reloads, adds it to each evaluation and logs its changes.</summary>
+internal sealed partial class JsonGatewayTracker : IEvidenceCollector
 {
-    private readonly bool? _setting = monitor.Cluster.Probe.JsonGateway;
-    private readonly Lazy<Instant> _turnAt = new(() => monitor.Cluster.Limits.FirstGatewayReads.Reserve(monitor.Cluster.Time.Now()));
-    private volatile ImmutableHashSet<string> _worked = [];
+    private readonly ClusterMonitor _monitor;
+    private readonly ILogger _logger;
+    private readonly Lazy<Instant> _turnAt;
+    private volatile JsonGatewayState _gateways = new(IsProbed: false);
+
+    public JsonGatewayTracker(ClusterMonitor monitor)
+    {
+        _monitor = monitor;
+        _logger = monitor.Cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
+        _turnAt = new(ReserveTurn);
+    }
 
     public ClusterState Attach(ClusterState state)
     {
         // The endpoints share a turn, or one broken gateway could be the cluster's only result for long enough to page.
-        foreach (var probe in monitor.Prober.Endpoints.SelectMany(prober => prober.OptionalProbes).OfType<JsonGatewayProbe>())
+        foreach (var probe in _monitor.Prober.Endpoints.SelectMany(prober => prober.OptionalProbes).OfType<JsonGatewayProbe>())
         {
             probe.TurnAt = _turnAt;
         }
 
-        foreach (var endpoint in state.Endpoints)
-        {
-            if (JsonGatewayState.FindResult(endpoint) is { Failure: null })
-            {
-                _worked = _worked.Add(endpoint.Label);
-            }
-        }
-
-        return state.With(JsonGatewayState.Evaluate(state, _setting, _worked));
+        var previous = _gateways;
+        _gateways = previous.Update(state, _monitor.Cluster.Probe.JsonGateway);
+        LogChanges(previous, state);
+        return state.With(_gateways);
     }
 
     /// <summary>A probe sees only its own endpoint, so it cannot know that the gateway works on another member.</summary>
@@ -37,12 +39,44 @@ internal sealed class JsonGatewayTracker(ClusterMonitor monitor) : IEvidenceColl
     {
         foreach (var gateway in state.OptionalResults.Find<JsonGatewayState>()?.Failing ?? [])
         {
-            var prober = monitor.Prober.Endpoints.FirstOrDefault(prober => prober.Endpoint.Address.Label == gateway.Endpoint.Label);
+            var prober = _monitor.Prober.Endpoints.FirstOrDefault(prober => prober.Endpoint.Address.Label == gateway.Endpoint.Label);
             prober?.OptionalProbes.OfType<JsonGatewayProbe>().Single().IsExpected = gateway.IsProblem;
         }
     }
 
-    /// <summary>Setting probe.json_gateway to false forgets the gateways, so that one can be removed on purpose.</summary>
-    public void ContinueFrom(ClusterMonitor previous) =>
-        _worked = _setting == false ? [] : previous.GetCollector<JsonGatewayTracker>()._worked;
+    public void ContinueFrom(ClusterMonitor previous) => _gateways = previous.GetCollector<JsonGatewayTracker>()._gateways;
+
+    /// <summary>A problem from before a reload does not wait, because the gap would end its ticket or delay its page.</summary>
+    private Instant ReserveTurn()
+    {
+        var now = _monitor.Cluster.Time.Now();
+        var hasProblem = _gateways.LastFailures.Values.Any(gateway => gateway.IsProblem);
+        return hasProblem ? now : _monitor.Cluster.Limits.FirstGatewayReads.Reserve(now);
+    }
+
+    private void LogChanges(JsonGatewayState previous, ClusterState state)
+    {
+        foreach (var endpoint in state.Endpoints)
+        {
+            var result = JsonGatewayState.FindResult(endpoint);
+            var lastKind = previous.LastFailures.GetValueOrDefault(endpoint.Label)?.Failure.Kind;
+            if (result?.Failure is { } failure && failure.Kind != lastKind)
+            {
+                Log.ProbeFailed(_logger, endpoint.Label, state.Name, failure.Kind.Label(), failure.ToString());
+            }
+            else if (result is { Failure: null } && lastKind is not null)
+            {
+                Log.ProbeRecovered(_logger, endpoint.Label, state.Name);
+            }
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(141, LogLevel.Warning, "JSON gateway probe failed")]
+        public static partial void ProbeFailed(ILogger logger, string endpoint, string cluster, string reason, string detail);
+
+        [LoggerMessage(142, LogLevel.Information, "JSON gateway probe recovered")]
+        public static partial void ProbeRecovered(ILogger logger, string endpoint, string cluster);
+    }
 }

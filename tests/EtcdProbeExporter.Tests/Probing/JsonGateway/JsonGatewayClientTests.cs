@@ -29,9 +29,11 @@ public sealed class JsonGatewayClientTests
     [InlineData(400, "CommonName of client sending a request against gateway", "CommonName", "HTTP 400: CommonName of client*")]
     [InlineData(400, """{"code":3,"message":"etcdserver: user name is empty"}""", "Other", "HTTP 400: etcdserver: user name is empty")]
     [InlineData(503, """{"message":"connection\nclosed"}""", "Unavailable", "HTTP 503: connection closed")]
-    [InlineData(500, """{"message":7}""", "Other", """HTTP 500: {"message":7}""")]
+    [InlineData(500, """{"message":7}""", "Other", "HTTP 500: 7")]
     [InlineData(500, """{"message":""", "Other", """HTTP 500: {"message":""")]
     [InlineData(200, "Welcome to nginx!", "Other", "HTTP 200: Welcome to nginx!")]
+    [InlineData(200, """<div class="header">""", "Other", "HTTP 200: <div*")]
+    [InlineData(200, """{"page":"header"}""", "Other", "HTTP 200: {*")]
     [InlineData(307, "", "Other", "HTTP 307")]
     [InlineData(403, $"denied: {Token}", "Other", "HTTP 403: denied: <secret>")]
     public async Task Failure_has_the_status_and_the_message_of_one_request(int status, string body, string kind, string text)

@@ -82,6 +82,30 @@ public sealed class JsonGatewayProbeTests
         await run.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
     }
 
+    [Fact]
+    public async Task Problem_is_logged_once_and_does_not_wait_for_a_turn_after_a_reload()
+    {
+        await using var gateway = await FakeJsonGateway.StartAsync();
+        await using var member = await FakeEtcdMember.StartAsync(1);
+        var working = gateway.Respond;
+        gateway.Respond = _ => NotFound;
+        using var log = new RecordingLoggerFactory();
+        var configuration = CreateConfiguration(gateway, setting: true, member);
+        using var first = new ClusterMonitor(TestDependencies.CreateClusterContext(configuration, loggers: log), FeatureProbes.All);
+        await RunUntilAsync(first, () => first.Latest.JsonGateways is { IsOutage: true }, "the failure is evaluated");
+
+        using var second = new ClusterMonitor(
+            TestDependencies.CreateClusterContext(configuration, loggers: log), FeatureProbes.All, previous: first);
+        second.TakeOver();
+        ReserveAllTurns(second);
+        gateway.Respond = working;
+
+        await RunUntilAsync(second, () => second.Latest.JsonGateways is { IsAnyWorking: true }, "the gateway is read again");
+        log.Lines.Where(line => line.Contains("JSON gateway", StringComparison.Ordinal)).Should().SatisfyRespectively(
+            failed => failed.Should().ContainAll("level=warn", "probe failed", member.Address.Label, "reason=not_found", "HTTP 404"),
+            recovered => recovered.Should().Contain("probe recovered"));
+    }
+
     /// <summary>Otherwise, one broken gateway would be the cluster's only result for long enough to page.</summary>
     [Fact]
     public async Task Endpoints_of_a_cluster_share_their_turn()
@@ -188,13 +212,22 @@ public sealed class JsonGatewayProbeTests
         return (JsonGatewayResult?)gatewayProbe.GetResult();
     }
 
-    private static ClusterMonitor CreateMonitor(FakeJsonGateway gateway, bool? setting, params FakeEtcdMember[] members)
+    private static async Task RunUntilAsync(ClusterMonitor monitor, Func<bool> condition, string description)
     {
-        var configuration = ClusterConfiguration.Default with
+        using var stop = new CancellationTokenSource();
+        var run = monitor.RunAsync(stop.Token);
+        await Condition.EventuallyAsync(condition, description);
+        await stop.CancelAsync();
+        await run.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+    }
+
+    private static ClusterMonitor CreateMonitor(FakeJsonGateway gateway, bool? setting, params FakeEtcdMember[] members) =>
+        new(TestDependencies.CreateClusterContext(CreateConfiguration(gateway, setting, members)), FeatureProbes.All);
+
+    private static ClusterConfiguration CreateConfiguration(FakeJsonGateway gateway, bool? setting, params FakeEtcdMember[] members) =>
+        ClusterConfiguration.Default with
         {
             Endpoints = [.. members.Select(member => member.Address with { JsonGatewayUrl = gateway.Url })],
             Probe = new() { Interval = TimeSpan.FromMilliseconds(100), Write = WriteMode.None, JsonGateway = setting },
         };
-        return new ClusterMonitor(TestDependencies.CreateClusterContext(configuration), FeatureProbes.All);
-    }
 }

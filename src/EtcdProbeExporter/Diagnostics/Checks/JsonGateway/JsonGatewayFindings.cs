@@ -71,9 +71,7 @@ internal static class JsonGatewayFindings
             RejectsCommonName,
             "Authentication is enabled, and the exporter's certificate has a common name. "
                 + "This depends on the caller's certificate, so clients whose certificate has none may be unaffected"),
-        JsonGatewayFailureKind.Unavailable => (
-            Disconnected,
-            "Likely cause: the member's certificate lacks the clientAuth usage, so the gateway cannot connect to its own member"),
+        JsonGatewayFailureKind.Unavailable => (Disconnected, "Likely cause: the gateway cannot connect to its own member"),
         JsonGatewayFailureKind.Timeout => (Hung, "Likely cause: watches through the gateway have used up --max-concurrent-streams"),
         JsonGatewayFailureKind.Connect => (
             Unreachable,

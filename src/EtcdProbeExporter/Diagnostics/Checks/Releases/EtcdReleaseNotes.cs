@@ -118,7 +118,8 @@ internal static class EtcdReleaseNotes
     ];
 
     /// <summary>Whether the version that a member reports has a known data loss bug.</summary>
-    public static bool MayLoseData(string version) => ParseVersion(version) is { } release && Find(release, ReleaseNoteKind.DataLoss).Any();
+    public static bool MayLoseData(string version) =>
+        EtcdVersion.Parse(version) is { } release && Find(release, ReleaseNoteKind.DataLoss).Any();
 
     /// <summary>Returns the notes of the given kinds that apply to a release.</summary>
     public static IEnumerable<EtcdReleaseNote> Find(Version release, params IEnumerable<ReleaseNoteKind> kinds) =>
@@ -137,16 +138,6 @@ internal static class EtcdReleaseNotes
     public static string GetGuideUrl(Version minor, bool isNewMinor) => isNewMinor
         ? $"{DocsUrl}v{minor}/upgrades/upgrade_{minor.ToString().Replace('.', '_')}/"
         : $"https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-{minor}.md";
-
-    /// <summary>
-    /// Parses a member's version and ignores any suffix, as in <c>3.6.0-rc.1</c>. Returns null if it is not a valid version.
-    /// </summary>
-    public static Version? ParseVersion(string version)
-    {
-        var end = version.AsSpan().IndexOfAny('-', '+');
-        var withoutSuffix = end < 0 ? version : version[..end];
-        return Version.TryParse(withoutSuffix, out var release) && release is { Build: >= 0, Revision: < 0 } ? release : null;
-    }
 
     private static EtcdReleaseNote CreateNote(string from, string? to, ReleaseNoteKind kind, string description, string source) =>
         new(Version.Parse(from), to is null ? null : Version.Parse(to), kind, description, source);

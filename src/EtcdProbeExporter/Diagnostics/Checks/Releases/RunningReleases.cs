@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing.Quota;
@@ -19,7 +20,7 @@ internal sealed record RunningReleases(IReadOnlyList<RunningRelease> Members)
     public static RunningReleases FromState(ClusterState state) => new(
     [
         .. from member in state.View.Members
-           let release = EtcdReleaseNotes.ParseVersion(member.Status.Version)
+           let release = EtcdVersion.Parse(member.Status.Version)
            where release is not null
            let name = MemberNames.Format(member.Status.MemberId, state.View.MemberList)
            let quota = state.Probes.Endpoints.Where(e => e.Status?.MemberId == member.Status.MemberId).Min(DatabaseQuota.Find)

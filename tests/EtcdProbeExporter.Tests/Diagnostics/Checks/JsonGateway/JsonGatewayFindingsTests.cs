@@ -1,11 +1,14 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.JsonGateway;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.StatusPage;
 using EtcdProbeExporter.Tests.Health.Consensus;
@@ -52,6 +55,72 @@ public sealed class JsonGatewayFindingsTests
             .Which.Level.Should().Be(Severity.Info);
     }
 
+    [Theory]
+    [InlineData("3.5.30 3.4.23 3.4.23", "ok 404 404", false)] // The upgrade adds the gateway.
+    [InlineData("3.5.30 3.4.23 3.4.23", "404 ok ok", true)] // The upgrade drops it.
+    [InlineData("3.5.30 3.5.30 3.5.16", "ok ok 404", true)]
+    [InlineData("3.5.30 3.4.23 3.4.23", "ok ok 404", true)]
+    [InlineData("unknown 3.4.23 3.4.23", "ok 404 404", true)]
+    public void Gateway_that_never_worked_is_excused_only_on_an_older_minor_release(string versions, string gateways, bool isProblem)
+    {
+        var cluster = CreateCluster(versions);
+
+        var state = AddGateways(cluster, gateways);
+        var withoutWorkingMembers = Continue(state, cluster, gateways.Replace("ok", "-", StringComparison.Ordinal));
+
+        (GetGateError(state) is not null).Should().Be(isProblem);
+        withoutWorkingMembers.JsonGateways!.IsOutage.Should().Be(isProblem);
+    }
+
+    [Fact]
+    public void Gateway_that_has_worked_is_not_excused_on_an_older_release()
+    {
+        var state = AddGateways(CreateCluster("3.5.30 3.4.23 3.4.23"), "ok ok 404", hasWorked: true);
+
+        state.JsonGateways!.Problems.Should().ContainSingle();
+    }
+
+    [Theory]
+    [InlineData("balancer m2 m3", true, false)]
+    [InlineData("balancer m2 m3", false, true)]
+    [InlineData("m1 m2 m3", true, true)]
+    [InlineData("alias1 alias2 alias3", true, true)]
+    public void Discovery_excuses_an_address_that_no_member_advertises(string hosts, bool usesDiscovery, bool isProblem)
+    {
+        var state = AddGateways(CreateCluster(hosts: hosts) with { UsesDiscovery = usesDiscovery }, "404 ok ok");
+
+        state.JsonGateways!.Problems.Any().Should().Be(isProblem);
+        (GetGateError(state) is not null).Should().Be(isProblem);
+    }
+
+    [Fact]
+    public void Status_503_does_not_blame_the_certificate()
+    {
+        var diagnosis = Diagnosis.Diagnose(AddGateways(TestClusters.Healthy(), "503 ok ok"));
+
+        $"{diagnosis.Findings.Single().Text} {diagnosis.FirstStep!.Text}".Should().Contain("HTTP 503").And.NotContain("certificate");
+    }
+
+    [Theory]
+    [InlineData("404 ok ok,- ok ok,404 ok ok,- ok ok,ok ok ok", "m1*is failing JSON gateway*HTTP 404*", "m1*serves JSON gateway*again")]
+    [InlineData("ok ok ok,- ok ok,ok ok ok")]
+    [InlineData("404 404 404,- 404 404,404 404 404")]
+    public void Timeline_has_one_event_when_a_problem_begins_and_one_when_it_ends(string sequence, params string[] expected)
+    {
+        var state = TestClusters.Healthy();
+        List<TimelineEvent> events = [];
+
+        foreach (var gateways in sequence.Split(','))
+        {
+            var next = Continue(state, TestClusters.Healthy(), gateways);
+            events.AddRange(TimelineEventFactory.FromChanges(Diagnosis.Diagnose(state), Diagnosis.Diagnose(next)));
+            state = next;
+        }
+
+        events.Should().HaveSameCount(expected);
+        events.Zip(expected).ToList().ForEach(pair => pair.First.Text.Should().Match(pair.Second));
+    }
+
     [Fact]
     public void Lost_gateway_changes_neither_the_step_nor_the_explained_alerts_of_a_hung_leader()
     {
@@ -87,10 +156,7 @@ public sealed class JsonGatewayFindingsTests
     [InlineData("ok - ok", 1, "m2")]
     public void Required_failure_tolerance_fails_if_a_member_lacks_the_gateway_of_the_others(string gateways, int required, string? name)
     {
-        var endpoints = TestClusters.Healthy().Probes.Endpoints.Select(endpoint => endpoint with { Kind = EndpointKind.Member });
-        var report = new ClusterReport(Diagnosis.Diagnose(AddGateways(TestClusters.CreateState([.. endpoints]), gateways)));
-
-        var error = CheckRunner.GetToleranceError(report, required);
+        var error = GetGateError(AddGateways(CreateCluster(), gateways), required);
 
         (error ?? "none").Should().Match(name is null ? "none" : $"*JSON gateway did not work on {name},*--probe.json-gateway=false");
     }
@@ -111,18 +177,38 @@ public sealed class JsonGatewayFindingsTests
 
     private static ClusterState AddGateways(ClusterState state, string gateways, bool? setting = null, bool hasWorked = false)
     {
-        var words = gateways.Split(' ');
-        var endpoints = state.Endpoints.Zip(words, (endpoint, word) =>
+        var previous = hasWorked ? AddGateways(state, "ok ok ok") : state;
+        return Continue(previous, state, gateways, setting);
+    }
+
+    private static ClusterState Continue(ClusterState previous, ClusterState state, string gateways, bool? setting = null)
+    {
+        var endpoints = state.Endpoints.Zip(gateways.Split(' '), (endpoint, word) =>
             endpoint with { Probes = endpoint.Probes with { OptionalResults = endpoint.Probes.OptionalResults.With(CreateResult(word)) } });
         var next = state with { Endpoints = [.. endpoints] };
-        var worked = state.Endpoints.Where((_, i) => hasWorked || words[i] == "ok").Select(endpoint => endpoint.Label).ToHashSet();
-        return next.With(JsonGatewayState.Evaluate(next, setting, worked));
+        return next.With((previous.JsonGateways ?? new JsonGatewayState(IsProbed: false)).Update(next, setting));
     }
+
+    /// <param name="hosts">One host for each member. The members advertise m1, m2 and m3.</param>
+    private static ClusterState CreateCluster(string versions = "3.5.16 3.5.16 3.5.16", string hosts = "m1 m2 m3") =>
+        TestClusters.CreateState(
+        [
+            .. TestClusters.Healthy().Probes.Endpoints.Zip(versions.Split(' '), hosts.Split(' ')).Select(member => member.First with
+            {
+                Kind = EndpointKind.Member,
+                Address = new EndpointAddress("http", member.Third, 2379),
+                Sample = member.First.Sample! with { Status = member.First.Status! with { Version = member.Second } },
+            }),
+        ]);
+
+    private static string? GetGateError(ClusterState state, int required = 1) =>
+        CheckRunner.GetToleranceError(new ClusterReport(Diagnosis.Diagnose(state)), required);
 
     private static JsonGatewayResult? CreateResult(string word) => word switch
     {
         "ok" => new(null, TimeSpan.Zero, Instant.Origin),
         "404" => new(new(JsonGatewayFailureKind.NotFound, 404, "404 page not found"), TimeSpan.Zero, Instant.Origin),
+        "503" => new(new(JsonGatewayFailureKind.Unavailable, 503, "connection refused"), TimeSpan.Zero, Instant.Origin),
         "400" => new(new(JsonGatewayFailureKind.CommonName, 400, "CommonName of client"), TimeSpan.Zero, Instant.Origin),
         _ => null,
     };

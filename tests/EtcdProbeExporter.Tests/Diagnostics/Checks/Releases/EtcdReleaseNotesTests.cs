@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Checks.Releases;
+using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Releases;
 
@@ -51,5 +52,5 @@ public sealed class EtcdReleaseNotesTests
     [InlineData("", null)]
     [InlineData("not an etcd", null)]
     public void Version_parsing_ignores_suffixes_and_rejects_invalid_versions(string version, string? release) =>
-        (EtcdReleaseNotes.ParseVersion(version)?.ToString()).Should().Be(release);
+        (EtcdVersion.Parse(version)?.ToString()).Should().Be(release);
 }
