@@ -1346,8 +1346,10 @@ groups:
   #   3. The number of failed writes in the last 5m reaches a minimum.
   #   4. The failures continue or recur: one was in the last 90s, or the 5m before also reached the minimum. The 90s are shorter than the "for"
   #      duration, so a single short burst does not page.
-  # An outage burns the budget too, and has already paged. The alert therefore does not begin within 15 minutes of an outage's alert. If it
-  # fired before, it continues. It has its own group, because it can stay open for days and must hide no outage.
+  # An outage burns the budget too, and has already paged. The alert therefore does not begin during an outage's alert, nor for 15 minutes
+  # afterward unless a write failed in the last 90s, or between the last two scrapes if they are further apart. That check cannot use
+  # increase90s, whose range grows with the scrape interval, so that the outage's own failures would outlast the "for" duration.
+  # If the alert fired before, it continues. It has its own group, because it can stay open for days and must hide no outage.
   - alert: EtcdWriteErrorBudgetBurn
     expr: |-
       etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
@@ -1355,8 +1357,15 @@ groups:
         and etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= 3
         and (etcd_cluster:etcd_probe_cluster_put_failures:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= 3)
         and on (etcd_cluster) etcd_probe_cluster_attempts_total
-        unless on (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",etcd_problem="outage"}[15m])
-          unless on (etcd_cluster) ALERTS{alertstate="firing",etcd_problem="budget"})
+        unless on (etcd_cluster) ((
+          ALERTS{alertstate="firing",etcd_problem="outage"}
+            or last_over_time(ALERTS{alertstate="firing",etcd_problem="outage"}[15m])
+              unless on (etcd_cluster) (
+                (rate(etcd_probe_cluster_failures_total{operation="put"}[1m30s])
+                  or irate(etcd_probe_cluster_failures_total{operation="put"}[5m])) > 0
+                  and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m
+              )
+        ) unless on (etcd_cluster) ALERTS{alertstate="firing",etcd_problem="budget"})
     for: 2m
     keep_firing_for: 2m
     labels:
@@ -1544,13 +1553,15 @@ groups:
       dashboard_url: >-
         {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
         }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
+  # Warns for the same failure while another gateway works. A rejected common name warns only until the exporter restarts, because enabling
+  # authentication causes it even if no client uses the gateway.
   - alert: EtcdJsonGatewayFailing
     expr: |-
       group by (etcd_cluster, etcd_endpoint, etcd_member, node, reason) (
         (
           (
             etcd_probe_json_gateway_failure_info{expected=~"configured|observed"}
-              or etcd_probe_json_gateway_failure_info{expected="unknown"}
+              or etcd_probe_json_gateway_failure_info{expected="unknown",reason!="common_name"}
                 and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
           ) and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_json_gateway_success == 0
         ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info

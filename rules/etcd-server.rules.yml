@@ -837,8 +837,8 @@ groups:
           or rate(etcd_probe_skipped_total{operation=~"put|get|get_local",reason="in_flight"}[1m])
           or 1 / 3 + 0 * etcd_probe_endpoint_watch_delay_beside_reads_seconds
       )
-  # Warns if over 5% of a method's requests fail, and over 30 a minute. The range is short, so that a rolling restart's failures do not add up.
-  # Logins need only 6 a minute, because a single Patroni with a wrong password sends 18 (measured with Patroni 3.0).
+  # Warns if over 5% of a method's requests fail, and over 6 a minute. The range is short, so that a rolling restart's failures do not add up.
+  # The minimum is low, because a small client retries slowly. A single Patroni with a wrong password sends 18 a minute (measured with Patroni 3.0).
   - alert: EtcdClientRequestsFailing
     expr: |-
       label_replace(label_join(
@@ -846,11 +846,7 @@ groups:
           instance_method:etcd_requests_failed:rate1m
             - on (etcd_cluster) group_left () max by (etcd_cluster) (etcd_cluster:etcd_probe_requests_failed:max_rate1m)
           or instance_method:etcd_requests_failed:rate1m - scalar(max(etcd_cluster:etcd_probe_requests_failed:max_rate1m) or vector(0))
-        ) > (
-          clamp_min(0.05 * sum without (grpc_service, grpc_type, grpc_code) (
-            rate(grpc_server_handled_total{grpc_method="Authenticate"}[1m])), 0.1)
-          or clamp_min(0.05 * sum without (grpc_service, grpc_type, grpc_code) (rate(grpc_server_handled_total[1m])), 0.5)
-        ),
+        ) > clamp_min(0.05 * sum without (grpc_service, grpc_type, grpc_code) (rate(grpc_server_handled_total[1m])), 0.1),
       "node", ";", "node", "instance"), "node", "$1$2", "node", `([^;]+);.*|;(?:\[?([^;]+?)\]?(?::[0-9]+)?)?`)
     for: 5m
     keep_firing_for: 2m
@@ -873,7 +869,7 @@ groups:
       dashboard_url: >-
         {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
         }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
-  # The same for requests that take over 500ms.
+  # The same for requests that take over 500ms, with a minimum of 30 a minute.
   - alert: EtcdClientRequestsSlow
     expr: |-
       label_replace(label_join(

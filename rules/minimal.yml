@@ -328,7 +328,8 @@ groups:
       # Writes keep failing in outages that are each too short for the rule above, as when a single member keeps crashing. The last hour used
       # a 0.1% error budget 14.4 times too fast. The 90s range is shorter than the "for" duration, so one restart does not page.
       # With several exporters, the writes of all must fail. The comparison with 3600 times the current pace makes a page need as many failures
-      # in the exporter's first hour as later. The alert does not begin within 15 minutes of an outage's alert, which has already paged.
+      # in the exporter's first hour as later. The alert does not begin during an outage's alert, which has already paged. Afterward, the 90s
+      # range keeps it from firing unless writes fail again.
       - alert: EtcdWriteErrorBudgetBurn
         expr: |
           sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))
@@ -338,7 +339,7 @@ groups:
             and sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h])) > 14.4 * 0.001 * 3600 * max by (etcd_cluster) (
               deriv(etcd_probe_cluster_attempts_total{operation="put"}[5m]) unless resets(etcd_probe_cluster_attempts_total{operation="put"}[5m]) > 0
                 or rate(etcd_probe_cluster_attempts_total{operation="put"}[5m]))
-            unless on (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",etcd_problem="outage"}[15m])
+            unless on (etcd_cluster) (ALERTS{alertstate="firing",etcd_problem="outage"}
               unless on (etcd_cluster) ALERTS{alertstate="firing",etcd_problem="budget"})
         for: 2m
         labels: { severity: critical, etcd_problem: budget }
@@ -488,12 +489,13 @@ groups:
             Do now: Run etcd-probe-exporter check.
           runbook_url: etcd-probe-exporter runbook EtcdJsonGatewayFailing
 
-      # The same failure while another gateway works, or for a rejected common name.
+      # The same failure while another gateway works, or for a rejected common name until the exporter restarts.
       - alert: EtcdJsonGatewayFailing
         expr: |
           group by (etcd_cluster, etcd_endpoint, reason) (
             etcd_probe_json_gateway_failure_info{expected=~"configured|observed"}
-              or etcd_probe_json_gateway_failure_info{expected="unknown"} and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
+              or etcd_probe_json_gateway_failure_info{expected="unknown",reason!="common_name"}
+                and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
           ) unless on (etcd_cluster) ALERTS{alertname="EtcdJsonGatewayFailing",alertstate="firing",etcd_problem="json_gateway"}
         for: 2m
         labels: { severity: warning, etcd_problem: EtcdJsonGatewayFailing }

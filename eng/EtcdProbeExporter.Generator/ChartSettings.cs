@@ -65,7 +65,11 @@ internal static class ChartSettings
             entry["choices"] = new JsonArray([.. RuleValueParser.BucketBounds.Select(bound => (JsonNode)bound)]);
         }
 
-        var relatedKeys = new[] { ("below", setting.LessThanKey), ("scalesWith", setting.ScalesWithKey), ("twice", setting.TwiceKey) };
+        var relatedKeys = new[]
+        {
+            ("below", setting.LessThanKey), ("scalesWith", setting.ScalesWithKey), ("shrinksWith", setting.ShrinksWithKey),
+            ("twice", setting.TwiceKey),
+        };
         foreach (var (name, key) in relatedKeys)
         {
             if (key is not null)

@@ -55,28 +55,52 @@ tests:
       - expr: 'group by (etcd_cluster, etcd_problem) (last_over_time(ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}[1d]))'
         eval_time: 30m
         exp_samples: []
-  - name: 'Failures that continue page 15 minutes after the outage, and the outage of another cluster delays nothing'
+  - name: 'A crash loop pages two minutes after the alert for the outage has resolved'
     interval: 30s
     input_series:
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x9 6+6x3 25+1x46' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x9 0x3 1x46' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="other",job="any",instance="x:10379",operation="put"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="other",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x9 2+2x50' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put"}', values: '0+6x30' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x9 6+6x3 26+2x16' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x9 0x3 1x16' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (ALERTS{alertname="EtcdClusterWritesFailing",alertstate="firing"})'
+        eval_time: 6m30s
+        exp_samples:
+          - { labels: '{etcd_cluster="prod"}', value: 1 }
+      - expr: 'group by (etcd_cluster, etcd_problem) (last_over_time(ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}[1d]))'
+        eval_time: 10m
+        exp_samples: []
+      - expr: 'group by (etcd_cluster, etcd_problem) (last_over_time(ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}[1d]))'
+        eval_time: 11m30s
+        exp_samples:
+          - { labels: '{etcd_cluster="prod",etcd_problem="budget"}', value: 1 }
+  - name: 'The outage of another cluster delays nothing'
+    interval: 30s
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put"}', values: '0+6x30' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x9 6+6x20' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x9 0x20' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="other",job="any",instance="x:10379",operation="put"}', values: '0+6x30' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="other",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x9 2+2x20' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="other",job="any",instance="x:10379"}', values: '1x30' }
     promql_expr_test:
       - expr: 'group by (etcd_cluster, etcd_problem) (last_over_time(ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}[1d]))'
         eval_time: 11m
         exp_samples:
           - { labels: '{etcd_cluster="other",etcd_problem="budget"}', value: 1 }
+  - name: 'A restart that fails two writes a few minutes after an outage does not page'
+    interval: 30s
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put"}', values: '0+6x32' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x9 6+6x3 24x5 26x12' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x9 0x3 1x18' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (ALERTS{alertname="EtcdClusterWritesFailing",alertstate="firing"})'
+        eval_time: 6m30s
+        exp_samples:
+          - { labels: '{etcd_cluster="prod"}', value: 1 }
       - expr: 'group by (etcd_cluster, etcd_problem) (last_over_time(ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}[1d]))'
-        eval_time: 21m
-        exp_samples:
-          - { labels: '{etcd_cluster="other",etcd_problem="budget"}', value: 1 }
-      - expr: 'group by (etcd_cluster, etcd_problem) (ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"})'
-        eval_time: 27m
-        exp_samples:
-          - { labels: '{etcd_cluster="other",etcd_problem="budget"}', value: 1 }
-          - { labels: '{etcd_cluster="prod",etcd_problem="budget"}', value: 1 }
+        eval_time: 16m
+        exp_samples: []
   - name: 'A budget that already fires continues through an outage, which has another group'
     interval: 30s
     input_series:
@@ -96,3 +120,22 @@ tests:
         eval_time: 30m
         exp_samples:
           - { labels: '{etcd_cluster="prod"}', value: 1 }
+  - name: 'With 1m scrapes, a crash loop after an outage pages and the outage alone does not'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="loop",job="any",instance="x:10379",operation="put"}', values: '0+12x15' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="loop",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x4 12+12x1 28+4x8' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="loop",job="any",instance="x:10379"}', values: '1x4 0x1 1x8' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="once",job="any",instance="x:10379",operation="put"}', values: '0+12x15' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="once",job="any",instance="x:10379",operation="put",reason="timeout"}', values: '0x4 12+12x1 30x8' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="once",job="any",instance="x:10379"}', values: '1x4 0x1 1x8' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (ALERTS{alertname="EtcdClusterWritesFailing",alertstate="firing"})'
+        eval_time: 7m
+        exp_samples:
+          - { labels: '{etcd_cluster="loop"}', value: 1 }
+          - { labels: '{etcd_cluster="once"}', value: 1 }
+      - expr: 'group by (etcd_cluster, etcd_problem) (last_over_time(ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}[1d]))'
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{etcd_cluster="loop",etcd_problem="budget"}', value: 1 }

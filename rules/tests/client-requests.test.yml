@@ -64,6 +64,38 @@ tests:
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+  - name: 'A Patroni whose MemberList requests are rejected warns, although the exporter is denied Status'
+    interval: 15s
+    input_series:
+      - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.Cluster",grpc_type="unary",grpc_method="MemberList",grpc_code="InvalidArgument"}'
+        values: '0+6x32'
+      - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.Cluster",grpc_type="unary",grpc_method="MemberList",grpc_code="OK"}'
+        values: '0+3x32'
+      - series: 'etcd_probe_failures_total{job="probe",instance="x:10379",etcd_cluster="prod",etcd_endpoint="a:2379",operation="status",reason="permission_denied"}'
+        values: '0+3x32'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: EtcdClientRequestsFailing
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_problem: EtcdClientRequestsFailing, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a, grpc_method: MemberList }
+            exp_annotations:
+              summary: "etcd member keeps failing or rejecting client requests."
+              description: 'Member a:2379 (prod) has failed or rejected MemberList requests for 5 minutes (at least 0.4 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
+              diagnosis: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+  - name: 'Three exporters without the root role do not warn, even if each is denied a hash and a range every minute'
+    interval: 15s
+    input_series:
+      - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.Maintenance",grpc_type="unary",grpc_method="Status",grpc_code="PermissionDenied"}'
+        values: '0+9x32'
+      - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.Maintenance",grpc_type="unary",grpc_method="HashKV",grpc_code="PermissionDenied"}'
+        values: '0+0.75x32'
+      - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.KV",grpc_type="unary",grpc_method="Range",grpc_code="PermissionDenied"}'
+        values: '0+0.75x32'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: EtcdClientRequestsFailing
   - name: 'Refused logins that end after two minutes do not warn'
     interval: 15s
     input_series:
@@ -82,7 +114,7 @@ tests:
       - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.KV",grpc_type="unary",grpc_method="Range",grpc_code="OK"}'
         values: '0+1440x80'
       - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.KV",grpc_type="unary",grpc_method="Put",grpc_code="PermissionDenied"}'
-        values: '0+7x80'
+        values: '0+1x80'
       - series: 'grpc_server_handled_total{job="etcd",instance="a:2379",etcd_cluster="prod",grpc_service="etcdserverpb.Auth",grpc_type="unary",grpc_method="Authenticate",grpc_code="InvalidArgument"}'
         values: '0+1x80'
     alert_rule_test:

@@ -21,7 +21,7 @@ etcd:
   # Value of the etcd_cluster label. Must be unique for each etcd cluster.
   name: prod
   # Probe settings, such as interval, timeout and write. See docs/configuration.md.
-  # On k3s, RKE2 and OpenShift, election_timeout defaults to that of the distribution, and the alert thresholds follow it.
+  # On k3s, RKE2 and OpenShift, election_timeout defaults to that of the distribution, and some alert thresholds follow it.
   probe: {}
   # URL of the members' own metrics, such as http://{host}:2381/metrics, if the client port does not serve them.
   metricsUrl: ""

@@ -101,6 +101,41 @@ tests:
                 Endpoint a:2379: reads through the JSON gateway fail, while gRPC works. etcd rejects the exporter's certificate for its common name.
                 That depends on the caller's certificate, so other clients may be unaffected. Do now: Run etcd-probe-exporter check.
               runbook_url: etcd-probe-exporter runbook EtcdJsonGatewayFailing
+  - name: 'The ticket for a rejected common name ends when the exporter restarts'
+    interval: 15s
+    input_series:
+      - { series: 'up{job="any",instance="x:10379"}', values: '1x40' }
+      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x40' }
+      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x3 0x36' }
+      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="observed",reason="common_name",job="any",instance="x:10379"}', values: '_x4 1x11 stale' }
+      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="unknown",reason="common_name",job="any",instance="x:10379"}', values: '_x16 1x24' }
+    promql_expr_test:
+      - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
+        eval_time: 3m30s
+        exp_samples:
+          - { labels: '{severity="warning"}', value: 1 }
+      - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
+        eval_time: 10m
+        exp_samples: []
+  - name: 'A gateway that is turned off after that restart still pages'
+    interval: 15s
+    input_series:
+      - { series: 'up{job="any",instance="x:10379"}', values: '1x40' }
+      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x40' }
+      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x3 0x36' }
+      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="observed",reason="common_name",job="any",instance="x:10379"}', values: '_x4 1x11 stale' }
+      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="unknown",reason="not_found",job="any",instance="x:10379"}', values: '_x16 1x24' }
+    promql_expr_test:
+      - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
+        eval_time: 3m30s
+        exp_samples:
+          - { labels: '{severity="warning"}', value: 1 }
+      - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{severity="critical"}', value: 1 }
   - name: 'A load balancer that forwards only gRPC stays quiet'
     interval: 15s
     input_series:

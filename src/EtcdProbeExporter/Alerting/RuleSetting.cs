@@ -19,10 +19,10 @@ internal sealed record RuleSetting(string Key, string Kind, string Default, stri
     /// <summary>The key of another setting whose value multiplies the default, or null if the default is fixed.</summary>
     public string? ScalesWithKey { get; init; }
 
-    /// <summary>
-    /// The key of another setting that this one defaults to twice of, or null. <see cref="Default"/> is then the upper limit, unless the
-    /// user has set that other setting.
-    /// </summary>
+    /// <summary>The key of another setting whose value multiplies the default only if that lowers it, or null.</summary>
+    public string? ShrinksWithKey { get; init; }
+
+    /// <summary>The key of another setting that this one defaults to twice of, or null.</summary>
     public string? TwiceKey { get; init; }
 
     /// <summary>Returns an error if the value is invalid, or null if it is valid. Constraints between settings are not checked.</summary>

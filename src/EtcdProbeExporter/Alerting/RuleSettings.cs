@@ -22,6 +22,7 @@ internal static class RuleSettings
             Limits = fields.GetValueOrDefault("limits"),
             LessThanKey = fields.GetValueOrDefault("below"),
             ScalesWithKey = fields.GetValueOrDefault("grows_with"),
+            ShrinksWithKey = fields.GetValueOrDefault("shrinks_with"),
             TwiceKey = fields.GetValueOrDefault("twice"),
         };
     }

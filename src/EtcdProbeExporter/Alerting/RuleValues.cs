@@ -65,13 +65,18 @@ internal sealed record RuleValues(IReadOnlyDictionary<string, string> Overrides)
         }
 
         var number = setting.Parser.Parse(GetText(setting)).Number;
-        if (setting.TwiceKey is { } otherKey && !IsSetByUser(setting.Key))
+        if (Overrides.ContainsKey(setting.Key))
         {
-            var twice = 2 * GetNumber(otherKey);
-            return IsSetByUser(otherKey) ? twice : Math.Min(twice, number);
+            return number;
         }
 
-        return setting.ScalesWithKey is { } factorKey && !Overrides.ContainsKey(setting.Key) ? number * GetNumber(factorKey) : number;
+        return setting switch
+        {
+            { TwiceKey: { } key } => 2 * GetNumber(key),
+            { ScalesWithKey: { } key } => number * GetNumber(key),
+            { ShrinksWithKey: { } key } => number * Math.Min(1, GetNumber(key)),
+            _ => number,
+        };
     }
 
     public double GetNumber(string key) => GetNumber(RuleSettings.Get(key));

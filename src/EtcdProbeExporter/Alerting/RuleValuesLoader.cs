@@ -18,11 +18,11 @@ internal static class RuleValuesLoader
         ["default"] = [],
 
         // This profile is for cloud network disks with vendor-tuned timings. OpenShift's "Slower" hardware speed sets a 500 ms heartbeat
-        // interval and a 2.5 s election timeout. Thresholds that derive from the election timeout adjust automatically.
+        // interval and a 2.5 s election timeout. Thresholds that grow with the election timeout adjust automatically.
         ["slow-disk"] =
         [
-            "election_timeout=2s500ms", "EtcdWalFsyncSlow.ticket=100ms", "EtcdBackendCommitSlow.ticket=100ms",
-            "EtcdProbeSlowWrites.slow=250ms", "EtcdWalFsyncStalled.longer_than=2s500ms",
+            "election_timeout=2s500ms", "EtcdWalFsyncSlow.ticket=100ms", "EtcdWalFsyncSlow.page=1s250ms",
+            "EtcdBackendCommitSlow.ticket=100ms", "EtcdProbeSlowWrites.slow=250ms",
         ],
     };
 

@@ -30,29 +30,33 @@ public sealed class ChartDistributionTests
         ("etcd: { distribution: kubeadm, probe: { json_gateway: true } }", true),
     }.Should().AllSatisfy(test => LoadCluster(Render(test.Values)).Probe.JsonGateway.Should().Be(test.Setting, test.Values));
 
-    /// <summary>The critical fsync threshold is half the election timeout.</summary>
+    /// <summary>The critical thresholds are half the election timeout for fsyncs, up to 500 ms, and a quarter for commits.</summary>
     [HelmFact]
-    public void Election_timeout_applies_to_the_exporter_and_the_rules() => new (string Values, double Seconds, string Threshold)[]
+    public void Election_timeout_applies_to_exporter_and_rules() => new (string Values, double Seconds, double Fsync, double Commit)[]
     {
-        (Rke2, 5, "2.5"), ("etcd: { distribution: k3s, probe: { election_timeout: 2s } }", 2, "1"),
-        (Rke2 + "prometheusRule: { settings: { election_timeout: 1s } }", 5, "0.5"),
-        (Rke2 + "prometheusRule: { settings: { profile: slow-disk } }", 5, "2.5"),
-        (Rke2 + "config: { clusters: [{ endpoints: a:1, probe: { election_timeout: 4s } }] }", 4, "2"),
-        ("etcd: { distribution: openshift, probe: { election_timeout: 2500ms } }", 2.5, "1.25"),
-        ("etcd: { distribution: openshift }\nprometheusRule: { settings: { profile: slow-disk } }", 1, "1.25"),
-        (Rke2 + "config: { clusters: [{ endpoints: a:1 }] }", 1, "2.5"),
-        ("etcd: { distribution: kubeadm, probe: { election_timeout: 3s } }", 3, "0.5"),
-        ("etcd: { distribution: kubeadm }\nprometheusRule: { settings: { EtcdWalFsyncSlow: { page: 2s } } }", 1, "2"),
+        (Rke2, 5, 0.5, 1.25), ("etcd: { distribution: k3s, probe: { election_timeout: 2s } }", 2, 0.5, 0.5),
+        (Rke2 + "prometheusRule: { settings: { election_timeout: 500ms } }", 5, 0.25, 0.125),
+        (Rke2 + "prometheusRule: { settings: { profile: slow-disk } }", 5, 1.25, 1.25),
+        (Rke2 + "config: { clusters: [{ endpoints: a:1, probe: { election_timeout: 4s } }] }", 4, 0.5, 1),
+        ("etcd: { distribution: openshift, probe: { election_timeout: 2500ms } }", 2.5, 0.5, 0.625),
+        ("etcd: { distribution: openshift }\nprometheusRule: { settings: { profile: slow-disk } }", 1, 1.25, 0.625),
+        (Rke2 + "config: { clusters: [{ endpoints: a:1 }] }", 1, 0.5, 1.25),
+        ("etcd: { distribution: kubeadm, probe: { election_timeout: 3s } }", 3, 0.5, 0.25),
+        ("etcd: { distribution: kubeadm }\nprometheusRule: { settings: { EtcdWalFsyncSlow: { page: 2s } } }", 1, 2, 0.25),
     }.Should().AllSatisfy(test =>
     {
         var objects = Render(test.Values);
-        var page = objects.GetAlerts().Single(rule => $"{rule["alert"]} {rule["labels"]!["severity"]}" == "EtcdWalFsyncSlow critical");
         var cluster = LoadCluster(objects);
 
         cluster.Probe.ElectionTimeout.TotalSeconds.Should().Be(test.Seconds, test.Values);
-        $"{GetThreshold(cluster, "EtcdWalFsyncSlow.page")}".Should().Be(test.Threshold, test.Values);
-        $"{page["expr"]}".Split('\n').Single(line => line.Contains(":p99", StringComparison.Ordinal))
-            .Should().EndWith($"> {test.Threshold}", test.Values);
+        foreach (var (alert, threshold) in new[] { ("EtcdWalFsyncSlow", test.Fsync), ("EtcdBackendCommitSlow", test.Commit) })
+        {
+            var page = objects.GetAlerts().Single(rule => $"{rule["alert"]} {rule["labels"]!["severity"]}" == $"{alert} critical");
+
+            GetThreshold(cluster, $"{alert}.page").Should().Be(threshold, test.Values);
+            $"{page["expr"]}".Split('\n').Single(line => line.Contains(":p99", StringComparison.Ordinal))
+                .Should().EndWith($"> {threshold}", test.Values);
+        }
     });
 
     [HelmFact]
@@ -65,7 +69,7 @@ public sealed class ChartDistributionTests
         (Rke2 + "prometheusRule: { settings: { EtcdWalFsyncStalled.longer_than: 3s } }", 3, "4.096"),
         (Rke2 + "prometheusRule: { settings: { profile: slow-disk } }", 2.5, "4.096"),
         (Rke2 + "prometheusRule: { settings: { profile: slow-disk, EtcdWalFsyncSlow.page: 4s } }", 8, "8.192"),
-        ("etcd: { distribution: kubeadm }\nprometheusRule: { settings: { profile: slow-disk, election_timeout: 1s } }", 1, "1.024"),
+        ("etcd: { distribution: kubeadm }\nprometheusRule: { settings: { profile: slow-disk, election_timeout: 1s } }", 2.5, "4.096"),
     }.Should().AllSatisfy(test =>
     {
         var objects = Render(test.Values);

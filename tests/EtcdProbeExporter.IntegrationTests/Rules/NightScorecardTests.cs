@@ -67,6 +67,20 @@ public sealed class NightScorecardTests : IDisposable
         }
     }
 
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("--set=election_timeout=5s", 0.55, true)]
+    [InlineData("--set=election_timeout=5s", 0.2, false)]
+    [InlineData("--profile=slow-disk", 0.55, false)]
+    public async Task Only_the_profile_raises_the_fsync_latency_that_pages(string flag, double seconds, bool pages)
+    {
+        var duration = TimeSpan.FromMinutes(6);
+        var series = ModeledHistogram.Create(ModeledHistogram.Fsyncs, perSecond: 20, duration, _ => seconds);
+
+        var alerts = await RecordingReplay.RunAsync(series, duration, [WriteDiskAlerts(await GenerateRulesAsync(flag))]);
+
+        alerts.Any(alert => alert.Pages).Should().Be(pages);
+    }
+
     [ToolFact(Tools.NewestPromtool)]
     [Trait("Run", "quick")]
     public async Task Page_resolves_half_an_hour_after_the_repair_and_the_ticket_after_an_hour()

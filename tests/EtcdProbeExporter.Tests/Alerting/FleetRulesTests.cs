@@ -116,11 +116,12 @@ public sealed class FleetRulesTests
     [InlineData("--set EtcdWalFsyncSlow.ticket=50ms", "", "EtcdWalFsyncSlow.ticket: 70ms", 0.07, 0.5)]
     [InlineData("--set EtcdWalFsyncSlow.ticket=50ms", "profile: slow-disk", "", 0.1, 1.25)]
     [InlineData("--set EtcdWalFsyncSlow.ticket=50ms --profile slow-disk", "", "", 0.05, 1.25)]
-    [InlineData("--set EtcdWalFsyncSlow.page=2s", "profile: slow-disk", "", 0.1, 2)]
+    [InlineData("--set EtcdWalFsyncSlow.page=2s", "profile: slow-disk", "", 0.1, 1.25)]
+    [InlineData("--set EtcdWalFsyncSlow.page=2s --profile slow-disk", "", "", 0.1, 2)]
     [InlineData("--profile slow-disk", "profile: default", "", 0.025, 0.5)]
     [InlineData("--profile slow-disk", "", "profile: default", 0.025, 0.5)]
-    [InlineData("--set election_timeout=4s", "", "", 0.025, 2)]
-    [InlineData("--set election_timeout=4s", "}, probe: { election_timeout: 1s", "", 0.025, 0.5)]
+    [InlineData("--set election_timeout=400ms", "", "", 0.025, 0.2)]
+    [InlineData("--set election_timeout=400ms", "}, probe: { election_timeout: 1s", "", 0.025, 0.5)]
     public async Task Only_values_that_the_file_states_take_precedence_over_the_flags(
         string flags, string settings, string values, double ticket, double page)
     {
@@ -149,14 +150,14 @@ public sealed class FleetRulesTests
     [Fact]
     public async Task Other_series_get_the_values_on_which_all_clusters_agree_and_otherwise_the_defaults()
     {
-        const string A = "{ election_timeout: 4s, labels.team: db, labels.env: prod }";
-        const string B = "{ EtcdWalFsyncSlow.page: 2s, labels.team: web, labels.env: prod }";
+        const string A = "{ election_timeout: 400ms, labels.team: db, labels.env: prod }";
+        const string B = "{ EtcdWalFsyncSlow.page: 200ms, labels.team: web, labels.env: prod }";
 
         var values = Load(TwoClusters, A, B);
 
         values.Labels.Should().Equal(("env", "prod"));
         values.GetChangedThresholds().Select(pair => (pair.Key, pair.Value)).Should()
-            .Equal(("EtcdWalFsyncSlow.page", 2.0));
+            .Equal(("EtcdWalFsyncSlow.page", 0.2), ("EtcdWalFsyncStalled.longer_than", 0.4));
         (await RunAsync(A, B)).Error.Should().Match("warning: *targets without etcd_cluster get election_timeout=1s, *labels.team=\"\"; *")
             .And.NotContain("EtcdWalFsyncSlow.page").And.NotContain("labels.env");
     }
@@ -236,7 +237,8 @@ public sealed class FleetRulesTests
     [InlineData("clusters: [{ rules: { profile: fast } }]", "", "*unknown profile*")]
     [InlineData("clusters: [{ probe: { election_timeout: 1h } }]", "", "*between 100ms and 50s*")]
     [InlineData("clusters: [{ rules: { values: a.yml } }]", "", "*/conf/a.yml:1*did you mean EtcdWalFsyncSlow.page?*")]
-    [InlineData("clusters: [{ name: a, rules: { profile: slow-disk } }]", "--set EtcdWalFsyncSlow.page=80ms", "*(80ms) for cluster \"a\"*")]
+    [InlineData("clusters: [{ name: a, rules: { profile: slow-disk } }]", "--set EtcdBackendCommitSlow.page=80ms",
+        "*(80ms) for cluster \"a\"*")]
     public async Task Invalid_file_is_rejected(string file, string flags, string error)
     {
         var cli = await RunAsync(a: "EtcdWalFsyncSlow.pag: 1s", flags: flags, file: file);

@@ -99,12 +99,13 @@ settings and rule templates, and a test compares the result with the output of t
     {{- if and $setting.scalesWith (not (hasKey $overrides $key)) }}
       {{- $_ := set $numbers $key (include "exporter.text" (mulf (get $numbers $key) (get $numbers $setting.scalesWith))) }}
     {{- end }}
+    {{- if and $setting.shrinksWith (not (hasKey $overrides $key)) }}
+      {{- $_ := set $numbers $key (include "exporter.text" (mulf (get $numbers $key) (minf 1 (get $numbers $setting.shrinksWith)))) }}
+    {{- end }}
   {{- end }}
   {{- range $key, $setting := $catalog.rules }}
-    {{- if and $setting.twice (not (hasKey $given $key)) }}
-      {{- $twice := mulf (get $numbers $setting.twice) 2 }}
-      {{- $limited := minf $twice (get $numbers $key) }}
-      {{- $_ := set $numbers $key (include "exporter.text" (ternary $twice $limited (hasKey $given $setting.twice))) }}
+    {{- if and $setting.twice (not (hasKey $overrides $key)) }}
+      {{- $_ := set $numbers $key (include "exporter.text" (mulf (get $numbers $setting.twice) 2)) }}
     {{- end }}
   {{- end }}
   {{- range $key, $setting := $catalog.rules }}

@@ -1041,8 +1041,10 @@ groups:
       #   3. The number of failed writes in the last 5m reaches a minimum.
       #   4. The failures continue or recur: one was in the last 90s, or the 5m before also reached the minimum. The 90s are shorter than the "for"
       #      duration, so a single short burst does not page.
-      # An outage burns the budget too, and has already paged. The alert therefore does not begin within 15 minutes of an outage's alert. If it
-      # fired before, it continues. It has its own group, because it can stay open for days and must hide no outage.
+      # An outage burns the budget too, and has already paged. The alert therefore does not begin during an outage's alert, nor for 15 minutes
+      # afterward unless a write failed in the last 90s, or between the last two scrapes if they are further apart. That check cannot use
+      # increase90s, whose range grows with the scrape interval, so that the outage's own failures would outlast the "for" duration.
+      # If the alert fired before, it continues. It has its own group, because it can stay open for days and must hide no outage.
       - alert: EtcdWriteErrorBudgetBurn
         role: page
         expr: |-
@@ -1051,8 +1053,15 @@ groups:
             and etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
             and (etcd_cluster:etcd_probe_cluster_put_failures:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= ${EtcdWriteErrorBudgetBurn.page_at_least})
             and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
-            unless on (${cluster_labels}) (last_over_time(ALERTS{alertstate="firing",etcd_problem="outage"}[15m])
-              unless on (${cluster_labels}) ALERTS{alertstate="firing",etcd_problem="budget"})
+            unless on (${cluster_labels}) ((
+              ALERTS{alertstate="firing",etcd_problem="outage"}
+                or last_over_time(ALERTS{alertstate="firing",etcd_problem="outage"}[15m])
+                  unless on (${cluster_labels}) (
+                    (rate(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[1m30s])
+                      or irate(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}])) > 0
+                      and on (${exporter_labels}) instance:etcd_probe_puts:counted5m
+                  )
+            ) unless on (${cluster_labels}) ALERTS{alertstate="firing",etcd_problem="budget"})
         for: 2m
         labels:
           severity: critical
@@ -1181,6 +1190,8 @@ groups:
           json_gateway_unreachable: "Check whether listen-client-http-urls has moved the JSON gateway of member {member} to another port. Then follow {EtcdJsonGatewayFailing: Mitigation}."
           json_gateway_common_name: "Check whether the certificates of the JSON gateway's clients have a common name, as the exporter's does. Then follow {EtcdJsonGatewayFailing: Mitigation}."
           otherwise: "Read the JSON gateway's response on the status page or with etcd-probe-exporter check. Then follow {EtcdJsonGatewayFailing: Mitigation}."
+      # Warns for the same failure while another gateway works. A rejected common name warns only until the exporter restarts, because enabling
+      # authentication causes it even if no client uses the gateway.
       - alert: EtcdJsonGatewayFailing
         role: ticket
         expr: |-
@@ -1188,7 +1199,7 @@ groups:
             (
               (
                 etcd_probe_json_gateway_failure_info{${probe_selector},expected=~"configured|observed"}
-                  or etcd_probe_json_gateway_failure_info{${probe_selector},expected="unknown"}
+                  or etcd_probe_json_gateway_failure_info{${probe_selector},expected="unknown",reason!="common_name"}
                     and on (${cluster_labels, etcd_endpoint}) etcd_endpoint:etcd_probe_json_gateway:worked == 1
               ) and on (${series_labels}) etcd_probe_json_gateway_success{${probe_selector}} == 0
             ) ${join_member}

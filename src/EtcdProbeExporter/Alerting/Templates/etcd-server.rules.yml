@@ -599,8 +599,8 @@ groups:
               or rate(etcd_probe_skipped_total{${probe_selector},operation=~"put|get|get_local",reason="in_flight"}[${range_1m}])
               or 1 / 3 + 0 * etcd_probe_endpoint_watch_delay_beside_reads_seconds{${probe_selector}}
           )
-      # Warns if over 5% of a method's requests fail, and over 30 a minute. The range is short, so that a rolling restart's failures do not add up.
-      # Logins need only 6 a minute, because a single Patroni with a wrong password sends 18 (measured with Patroni 3.0).
+      # Warns if over 5% of a method's requests fail, and over 6 a minute. The range is short, so that a rolling restart's failures do not add up.
+      # The minimum is low, because a small client retries slowly. A single Patroni with a wrong password sends 18 a minute (measured with Patroni 3.0).
       - alert: EtcdClientRequestsFailing
         expr: |-
           ${with_node}
@@ -608,11 +608,7 @@ groups:
               instance_method:etcd_requests_failed:rate1m{${etcd_selector}}
                 - on (${cluster_labels}) group_left () max by (${cluster_labels}) (etcd_cluster:etcd_probe_requests_failed:max_rate1m)
               or instance_method:etcd_requests_failed:rate1m{${etcd_selector}} - scalar(max(etcd_cluster:etcd_probe_requests_failed:max_rate1m) or vector(0))
-            ) > (
-              clamp_min(0.05 * sum without (grpc_service, grpc_type, grpc_code) (
-                rate(grpc_server_handled_total{${etcd_selector},grpc_method="Authenticate"}[${range_1m}])), 0.1)
-              or clamp_min(0.05 * sum without (grpc_service, grpc_type, grpc_code) (rate(grpc_server_handled_total{${etcd_selector}}[${range_1m}])), 0.5)
-            ),
+            ) > clamp_min(0.05 * sum without (grpc_service, grpc_type, grpc_code) (rate(grpc_server_handled_total{${etcd_selector}}[${range_1m}])), 0.1),
           ${end_with_node}
         for: 5m
         labels:
@@ -626,7 +622,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Find the gRPC code and the client, as in {EtcdClientRequestsFailing: Diagnosis}. If the method is Authenticate, check the clients' passwords."
-      # The same for requests that take over 500ms.
+      # The same for requests that take over 500ms, with a minimum of 30 a minute.
       - alert: EtcdClientRequestsSlow
         expr: |-
           ${with_node}

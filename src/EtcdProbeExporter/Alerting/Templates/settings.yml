@@ -1,7 +1,7 @@
 # Rule settings, which users override with --set KEY=VALUE or in the --values file. The first key of each entry is the value's type, followed by
 # its default. "limits" is the allowed range, and "below" names a setting that this one must be lower than. A default with "grows_with" is given
-# for an election_timeout of 1s and scales with it. A setting with "twice" defaults to twice that other setting. Its own default is the upper
-# limit of that value, unless the user has set the other setting.
+# for an election_timeout of 1s and scales with it. One with "shrinks_with" scales only with a shorter timeout. A setting with "twice" defaults
+# to twice that other setting.
 
 scrape_interval:
   duration: 15s
@@ -218,14 +218,14 @@ EtcdWalFsyncSlow.ticket:
 EtcdWalFsyncSlow.page:
   duration: 500ms
   limits: 1ms to 8s
-  grows_with: election_timeout
-  help: WAL fsync latency that triggers the critical alert, as the p99 or in stalls that keep returning. The default is half the election timeout, which is slow enough to cause elections.
+  shrinks_with: election_timeout
+  help: WAL fsync latency that triggers the critical alert, as the p99 or in stalls that keep returning. The default is half the election timeout, but at most 500ms, because a slow disk delays clients even if it causes no election.
 
 EtcdWalFsyncStalled.longer_than:
   duration: 1s
   limits: 1ms to 8s
   twice: EtcdWalFsyncSlow.page
-  help: Length from which a WAL fsync counts as a stall, rounded up to a bucket bound. 30 stalls in an hour trigger the warning. If you set EtcdWalFsyncSlow.page, the default is twice that. Otherwise, it shrinks with the election timeout but does not grow with it, because a longer one does not make clients wait longer.
+  help: Length from which a WAL fsync counts as a stall, rounded up to a bucket bound. 30 stalls in an hour trigger the warning. The default is twice EtcdWalFsyncSlow.page.
 
 EtcdBackendCommitSlow.ticket:
   duration: 25ms

@@ -8,13 +8,13 @@ public sealed class RulesSettingsTests
 {
     [Theory]
     [InlineData("1s", "default", "", 0.025, 0.5)]
-    [InlineData("5s", "default", "", 0.025, 2.5)]
+    [InlineData("5s", "default", "", 0.025, 0.5)]
     [InlineData("100ms", "default", "", 0.025, 0.05)]
     [InlineData("1s", "slow-disk", "", 0.1, 1.25)]
-    [InlineData("5s", "slow-disk", "", 0.1, 2.5)]
+    [InlineData("5s", "slow-disk", "", 0.1, 1.25)]
     [InlineData("1s", null, "profile: slow-disk", 0.1, 1.25)]
-    [InlineData("5s", "slow-disk", "election_timeout: 1s", 0.1, 0.5)]
-    [InlineData("5s", "slow-disk", "EtcdWalFsyncSlow: { ticket: 1s }", 1, 2.5)]
+    [InlineData("5s", "slow-disk", "election_timeout: 1s", 0.1, 1.25)]
+    [InlineData("5s", "slow-disk", "EtcdWalFsyncSlow: { ticket: 1s }", 1, 1.25)]
     public void Thresholds_follow_the_values_the_profile_and_the_election_timeout(
         string electionTimeout, string? profile, string values, double ticket, double page)
     {
@@ -30,7 +30,8 @@ public sealed class RulesSettingsTests
 
     [Theory]
     [InlineData("100ms", "default", 0.05)]
-    [InlineData("50s", "default", 25)]
+    [InlineData("500ms", "default", 0.25)]
+    [InlineData("50s", "slow-disk", 1.25)]
     [InlineData("100ms", "slow-disk", 1.25)]
     public void Thresholds_need_no_values_file(string electionTimeout, string profile, double page)
     {

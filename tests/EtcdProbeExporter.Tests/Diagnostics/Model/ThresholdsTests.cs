@@ -15,8 +15,9 @@ public sealed class ThresholdsTests
     [InlineData("EtcdWalFsyncSlow.ticket", "100ms", 0.04, 0.05, null)]
     [InlineData("EtcdWalFsyncSlow.ticket", "100ms", 0.2, 0.05, "Warning")]
     [InlineData("election_timeout", "1s", 0.6, 0.7, "Critical")]
-    [InlineData("election_timeout", "5s", 0.6, 0.7, "Warning")]
-    [InlineData("election_timeout", "5s", 3, 3, "Critical")]
+    [InlineData("election_timeout", "5s", 0.6, 0.7, "Critical")]
+    [InlineData("election_timeout", "5s", 0.2, 0.3, "Warning")]
+    [InlineData("EtcdWalFsyncSlow.page", "2s500ms", 0.6, 0.7, "Warning")]
     [InlineData("EtcdProbeSlowWrites.slow", "250ms", 0.001, 0.2, null)]
     [InlineData("EtcdProbeSlowWrites.slow", "250ms", 0.001, 0.3, "Warning")]
     [InlineData("EtcdProbeSlowWrites.slow", "50ms", 0.001, 0.07, "Warning")]
@@ -30,7 +31,7 @@ public sealed class ThresholdsTests
     [Fact]
     public void Report_from_the_journal_quotes_the_thresholds_that_were_in_effect()
     {
-        var cluster = CreateCluster("election_timeout", "5s");
+        var cluster = CreateCluster("EtcdWalFsyncSlow.page", "2s500ms");
         cluster.Run(30, Healthy, new(0.7) { Metrics = SimulatedCluster.WithFsyncs(0.6) }, Healthy);
         var line = new JournalLine { At = cluster.Incident!.Began, Incident = cluster.Incident };
 

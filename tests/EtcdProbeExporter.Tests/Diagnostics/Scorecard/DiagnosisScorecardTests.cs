@@ -41,14 +41,13 @@ public sealed class DiagnosisScorecardTests
         string.Join('\n', Rows[scenario].FindViolations(replay)).Should().BeEmpty();
     }
 
-    /// <summary>The stalls take 2.5s, which is too short to page with that timeout.</summary>
     [Fact]
-    public void Stalling_disk_is_named_in_a_warning_with_the_election_timeout_of_k3s()
+    public void Stalling_disk_is_critical_with_the_election_timeout_of_k3s()
     {
         var replay = new Replay(InputRecording.Load("shared-disk-keeps-stalling"), scrapeInterval: null, K3sValues);
 
         Expectation.Advises("slow_disk m.", by: 50).FindViolation(replay).Should().BeNull();
-        replay.Evaluations.SelectMany(e => e.Diagnosis.Findings).Should().NotContain(finding => finding.Level == Severity.Critical);
+        replay.Evaluations.SelectMany(e => e.Diagnosis.Findings).Should().Contain(finding => finding.Level == Severity.Critical);
     }
 
     [Fact]

@@ -31,15 +31,15 @@ public sealed class DiskStallFindingsTests
     [Theory]
     [InlineData("election_timeout=2s500ms")]
     [InlineData("election_timeout=5s")]
-    public void Long_election_timeout_hides_no_stall_of_over_a_second(string setting)
+    public void Long_election_timeout_hides_no_stall(string setting)
     {
         var thresholds = LoadThresholds(setting);
         var stalling = LastMinute(length: 2, count: 2);
         var between = LastMinute(length: 2, count: 0) with { TotalWalFsync = stalling.WalFsync!.Add(stalling.WalFsync), Uptime = Seconds(120) };
 
-        GetNotes(stalling, thresholds).Should().ContainSingle().Which.Summary.Should().Match("*took over 1* s: 2 times*");
+        GetNotes(stalling, thresholds).Should().ContainSingle().Which.Summary.Should().Match("*took over 5* ms: 2 times*");
         GetNotes(between, thresholds, isCheck: true).Should().ContainSingle().Which.Summary.Should().Match("in the past, *4 times*");
-        GetNotes(LastMinute(length: 0.9, count: 10), thresholds).Should().BeEmpty();
+        GetNotes(LastMinute(length: 0.3, count: 10), thresholds).Should().BeEmpty();
     }
 
     [Theory]
