@@ -35,7 +35,7 @@ public sealed class HealthyCheckTests
         var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", leader.Endpoint, "--fail-on", "critical"]);
 
         code.Should().Be(0, output);
-        output.Should().Contain("This result covers 1 of 3 voting members.");
+        output.Should().StartWith("default (saw only 1 of 3 voting members): ");
     }
 
     [EtcdFact]

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Reports.Json;
 using EtcdProbeExporter.Runbooks;
@@ -31,8 +32,9 @@ internal static class StatusTextFormatter
     {
         var state = report.State;
         var text = new StringBuilder();
-        text.Append(Colorize(Bold, state.Name, useColor)).Append(": ")
-            .Append(TextWrapper.Wrap(GetHeadline(report, incident), state.Name.Length + 2, "  ", width));
+        var scope = DescribePartialView(state) is { } partial ? $" ({partial}): " : ": ";
+        text.Append(Colorize(Bold, state.Name, useColor)).Append(scope)
+            .Append(TextWrapper.Wrap(GetHeadline(report, incident), state.Name.Length + scope.Length, "  ", width));
         if (report.Diagnosis.FirstStep is { } step)
         {
             text.Append("  ").Append(Colorize(Bold, "first step:", useColor)).Append(' ')
@@ -130,6 +132,23 @@ internal static class StatusTextFormatter
         return ClusterSummary.Format(diagnosis);
     }
 
+    /// <summary>Says how many members the result covers. Returns null if it covers all of them, or if none was identified.</summary>
+    private static string? DescribePartialView(ClusterState state)
+    {
+        if (!state.Probes.HasMembers)
+        {
+            return null;
+        }
+
+        if (state.View.Voters is not { } voters)
+        {
+            return state.View.Members.Count > 0 ? $"saw {state.View.Members.Count} of an unknown number of members" : null;
+        }
+
+        var covered = voters.Count(voter => voter.IsKnown);
+        return covered < voters.Count ? $"saw only {covered} of {voters.Count} voting members" : null;
+    }
+
     /// <summary>Says how many voting members were probed. One that was not can be down without causing a finding.</summary>
     private static string DescribeCoverage(ClusterView view)
     {
@@ -148,7 +167,10 @@ internal static class StatusTextFormatter
     {
         if (diagnosis.IsAllClear)
         {
-            text.Append(Colorize(Green, "No problems found.", useColor)).Append('\n');
+            var result = DescribePartialView(diagnosis.State) is null
+                ? Colorize(Green, "No problems found.", useColor)
+                : "No problems found on the probed members. Another may be down.";
+            text.Append(result).Append('\n');
         }
         else if (diagnosis.IsHealthy)
         {

@@ -18,6 +18,26 @@ public sealed class StatusTextFormatterTests
     public void Hung_leader_matches_the_snapshot() => SnapshotFile.ShouldBe(
         "check-hung-leader.txt", StatusTextFormatter.Format(TestClusters.CreateReport(TestClusters.HungLeader()), useColor: false));
 
+    [Theory]
+    [InlineData(1, "prod (saw only 1 of 3 voting members): writable", "No problems found on the probed members. Another may be down.")]
+    [InlineData(3, "prod: writable", "No problems found.")]
+    public void First_line_counts_the_members_if_the_view_is_partial(int endpoints, string firstLine, string result)
+    {
+        var state = TestClusters.CreateState([.. TestClusters.Healthy().Probes.Endpoints.Take(endpoints)]) with { IsSingleCheck = true };
+
+        StatusTextFormatter.Format(TestClusters.CreateReport(state), useColor: false).Should().StartWith(firstLine)
+            .And.Contain($"\n{result}\n");
+    }
+
+    [Fact]
+    public void First_line_counts_the_members_if_the_member_list_is_unknown()
+    {
+        var state = TestClusters.CreateState([TestClusters.Healthy().Probes.Endpoints[0] with { Members = null }]);
+
+        StatusTextFormatter.Format(TestClusters.CreateReport(state), useColor: false).Should()
+            .StartWith("prod (saw 1 of an unknown number of members): ");
+    }
+
     /// <summary>
     /// Two of three members appear stalled while writes succeed. Neither must be stopped, so the first step is read-only.
     /// </summary>
