@@ -1,7 +1,10 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Stalls;
 using EtcdProbeExporter.MemberMetrics;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Results;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 using static EtcdProbeExporter.Tests.MemberMetrics.TestMemberMetrics;
@@ -138,6 +141,26 @@ public sealed class DegradationStepTests
 
         cluster.Run(10, [.. Enumerable.Repeat(new SimulatedMember(2, 2).With("Watch requests", 50), 3)])[^1].FirstStep!.Text.Should()
             .Contain("Find the client that sends the additional Watch requests");
+    }
+
+    /// <summary>The members have been idle since they started, and the check sends each of them four gets per second.</summary>
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(12, true)]
+    public void Check_blames_a_client_only_for_requests_beyond_its_own(double rangesPerSecond, bool blamesClient)
+    {
+        var member = new SimulatedMember(2, 2).With("Range requests", rangesPerSecond);
+        var state = new SimulatedCluster(member, member, member).Run(10, member, member, member)[^1].State;
+        var endpoints = state.Endpoints
+            .Select(e => e with { Probes = e.Probes with { Operations = [.. e.Probes.Operations.Select(Repeat)] } });
+
+        var step = Diagnosis.Diagnose(state with { Endpoints = [.. endpoints], IsSingleCheck = true }).FirstStep!;
+
+        step.Text.Contains("Find the client", StringComparison.Ordinal).Should().Be(blamesClient, step.Text);
+
+        static OperationSnapshot Repeat(OperationSnapshot probe) => probe.Operation == ProbeOperation.Get
+            ? probe with { RecentResults = [.. probe.RecentResults.TakeLast(2).SelectMany(result => Enumerable.Repeat(result, 20))] }
+            : probe;
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Diagnostics.Tracking;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.MemberMetrics;
 
 namespace EtcdProbeExporter.Diagnostics.Checks.Evidence;
@@ -23,12 +24,17 @@ internal static class ClientWork
     /// <summary>Returns the signals that have risen, largest change first, or null if the member lacks the samples.</summary>
     public static List<SignalChange>? FindRises(MemberWindow member, ClusterWindow window)
     {
-        var before = window.Baseline.FindPeriod(member.Label)
-            ?? window.Baseline.Members.GetValueOrDefault(member.Label)?.Signals.SinceStart;
-        var history = member.Metrics.Signals;
-        return before is not null && (window.State.MayHaveBacklog ? history.LastMinute : history.Recent) is { } recent
-            ? [.. Baseline.Compare(before, recent).Where(change => change.IsRise)]
-            : null;
+        var observed = window.Baseline.FindPeriod(member.Label);
+        var before = observed ?? window.Baseline.Members.GetValueOrDefault(member.Label)?.Signals.SinceStart;
+        var recent = window.State.MayHaveBacklog ? member.Metrics.Signals.LastMinute : member.Metrics.Signals.Recent;
+        if (before is null || recent is null)
+        {
+            return null;
+        }
+
+        // The average since the member started lacks this exporter's probes, and a check sends several of them per second.
+        var addedProbes = observed is null ? GetProbeRate(member, window.State, recent) : 0;
+        return [.. Baseline.Compare(before, recent).Where(change => change.IsRise && RisesWithoutProbes(change, addedProbes))];
     }
 
     /// <summary>Adds the client work that grew most to the evidence and the step, because it may be what exhausts the resource.</summary>
@@ -52,6 +58,27 @@ internal static class ClientWork
             GrownWork = work.Signal,
             StepTemplate = AddCheckToStep(finding, work.Check),
         };
+    }
+
+    /// <summary>
+    /// Returns the probes per second that may have reached the member. All operations count, which leaves room for the few requests that
+    /// have no result of their own, such as logins.
+    /// </summary>
+    private static double GetProbeRate(MemberWindow member, ClusterState state, SignalPeriod period)
+    {
+        var results = member.Endpoint.Probes.AllOperations.Concat(state.Probes.Operations).SelectMany(probe => probe.RecentResults);
+        return results.Count(result => result.EndedAt >= period.Start.At && result.SentAt <= period.End.At) / period.Seconds;
+    }
+
+    private static bool RisesWithoutProbes(SignalChange change, double probesPerSecond)
+    {
+        if (change.Signal is not { Group: SignalGroup.ClientWork, Kind: SignalKind.Rate, Unit: SignalUnit.Number })
+        {
+            return true;
+        }
+
+        var ofClients = change with { After = change.After - probesPerSecond };
+        return ofClients.IsRise && ofClients.Factor >= change.Signal.MinFactor;
     }
 
     private static string? AddCheckToStep(Finding finding, string check)
