@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.MemberMetrics;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
@@ -67,6 +68,20 @@ public sealed class DegradationCauseTests
         var findings = _cluster.Run(30, leader, follower, new(0.8, 0.4))[^1].Findings;
 
         findings.Where(finding => finding.Cause?.Name == "slow_disk").Select(finding => finding.Headline).Should().Equal(headline);
+    }
+
+    [Theory]
+    [InlineData(true, 0.01, true)]
+    [InlineData(true, 0.8, false)] // An earlier response was late too.
+    [InlineData(false, 0.01, false)] // A lack of CPU may have just begun, and the service's next sample shows that.
+    public void Late_last_metrics_response_alone_does_not_hide_a_slow_disk_from_a_check(bool isCheck, double secondSlowest, bool namesDisk)
+    {
+        var metrics = WithFsyncs(0.3) with { LatestResponseTime = Seconds(0.8), RecurringResponseTime = Seconds(secondSlowest) };
+        var state = _cluster.Run(30, Healthy, new(1.2) { Metrics = metrics }, Healthy)[^1].State;
+
+        var diagnosis = Diagnosis.Diagnose(state with { IsSingleCheck = isCheck });
+
+        diagnosis.Findings.Any(finding => finding.Cause?.Name == "slow_disk").Should().Be(namesDisk);
     }
 
     [Fact]

@@ -64,9 +64,18 @@ internal static class CpuEvidence
         return keepsPausing ? $"it often takes {Format(metrics.RecurringResponseTime)} to serve its metrics {fastest}" : null;
     }
 
-    /// <summary>One slow response is enough not to blame the disk or the network.</summary>
-    public static bool MayWaitForCpu(MemberWindow member, ClusterWindow window) =>
-        WaitsForCpu(member, window) || RespondsSlowly(member, member.Metrics.LatestResponseTime, window);
+    /// <summary>
+    /// One slow response is enough not to blame the disk or the network, because a lack of CPU may have just begun. A one-off check began
+    /// during the problem and has no next sample, so it needs a second slow response.
+    /// </summary>
+    public static bool MayWaitForCpu(MemberWindow member, ClusterWindow window)
+    {
+        var metrics = member.Metrics;
+        var response = window.State.IsSingleCheck
+            ? new[] { metrics.LatestResponseTime, metrics.RecurringResponseTime }.Min()
+            : metrics.LatestResponseTime;
+        return WaitsForCpu(member, window) || RespondsSlowly(member, response, window);
+    }
 
     /// <summary>A slow disk can also prolong a GC pause, so a far higher latency has its own cause.</summary>
     public static bool MayBeCpuDelay(TimeSpan latency, MemberWindow member, ClusterWindow window) =>
