@@ -46,7 +46,7 @@ internal static class UpgradeCheck
             [
                 .. UpgradeHealth.Evaluate(diagnosis, running, step), .. CheckMixedReleases(running), .. CheckCurrentReleases(running, step),
                 .. CheckSkippedMinorVersions(step, target),
-                .. CheckRequestedRelease(step, target), .. CheckNewMinorVersion(step, hasAuth),
+                .. CheckRequestedRelease(step, target), .. CheckPreparation(running, step, hasAuth),
                 DescribeReleaseNotesAge(step, diagnosis.State.TakenAt),
             ])
         {
@@ -115,16 +115,16 @@ internal static class UpgradeCheck
         }
     }
 
-    /// <summary>Reports the preparation that a new minor version requires when upgrading from the previous one.</summary>
-    private static IEnumerable<UpgradeAdvice> CheckNewMinorVersion(UpgradeStep step, bool? hasAuth)
+    /// <summary>Reports the preparation that the release to install requires. A patch release can require some too.</summary>
+    private static IEnumerable<UpgradeAdvice> CheckPreparation(RunningReleases running, UpgradeStep step, bool? hasAuth)
     {
-        if (!step.IsNewMinor)
-        {
-            yield break;
-        }
-
         foreach (var note in EtcdReleaseNotes.Find(step.ReleaseToInstall, ReleaseNoteKind.StartupFailure, ReleaseNoteKind.BreakingChange))
         {
+            if (running.Members.Count > 0 && note.AppliesTo(running.Lowest))
+            {
+                continue; // All members already run with this change.
+            }
+
             var isStartupFailure = note.Kind == ReleaseNoteKind.StartupFailure;
             if (isStartupFailure && note.FixedIn is not null)
             {

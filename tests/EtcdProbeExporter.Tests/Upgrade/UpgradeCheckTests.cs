@@ -145,6 +145,22 @@ public sealed class UpgradeCheckTests
         plan.Blockers.Should().ContainSingle().Which.Text.Should().Mention("m2", "85%", "quota");
     }
 
+    [Theory]
+    [InlineData("3.5.21", "3.5.30", true, true)]
+    [InlineData("3.5.21", "3.5.30", null, true)]
+    [InlineData("3.5.32", "3.6.11", true, true)]
+    [InlineData("3.5.21", "3.5.30", false, false)]
+    [InlineData("3.5.21", "3.5.32", true, false)]
+    [InlineData("3.5.28", "3.5.30", true, false)] // The members already deny the status.
+    public void Note_about_the_root_role_is_given_if_the_upgrade_introduces_it(string from, string to, bool? hasAuth, bool hasNote)
+    {
+        var plan = UpgradeCheck.CreatePlan(CreateCluster(from), Version.Parse(to), hasAuth);
+
+        plan.Advice.Any(advice => advice.Text.Mentions("root role")).Should().Be(hasNote);
+        plan.IsReady.Should().BeTrue();
+        plan.Advice.Should().NotContain(advice => advice.Text.Mentions("--log-output"), "that change came with 3.5.0");
+    }
+
     [Fact]
     public void Unreachable_member_blocks_the_upgrade()
     {

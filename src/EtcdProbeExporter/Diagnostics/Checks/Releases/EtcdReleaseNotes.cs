@@ -15,7 +15,7 @@ internal enum ReleaseNoteKind
     /// <summary>The release may fail to start after an upgrade from the previous minor version.</summary>
     StartupFailure,
 
-    /// <summary>An upgrade from the previous minor version requires preparation.</summary>
+    /// <summary>An upgrade from an unaffected release requires preparation.</summary>
     BreakingChange,
 }
 
