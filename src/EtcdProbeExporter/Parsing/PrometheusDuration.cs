@@ -34,7 +34,9 @@ internal static partial class PrometheusDuration
         var match = DurationRegex().Match(text);
         if (text.Length == 0 || !match.Success)
         {
-            return (TimeSpan.Zero, "expected a duration such as 500ms, 5s or 1m30s");
+            return (TimeSpan.Zero, FindEqualDuration(text) is { } equal
+                ? $"fractions are not supported; use {Format(equal)}"
+                : "expected a duration such as 500ms, 5s or 1m30s");
         }
 
         var total = Units.Where(unit => match.Groups[unit.Unit].Success)
@@ -61,6 +63,23 @@ internal static partial class PrometheusDuration
 
         return text.Length == 0 ? "0s" : text.ToString();
     }
+
+    /// <summary>Returns the value of a fraction such as 1.5s, or null if the text is none or no valid duration equals it.</summary>
+    private static TimeSpan? FindEqualDuration(string text)
+    {
+        var match = FractionRegex().Match(text);
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        var unit = Units.First(known => known.Unit == match.Groups["unit"].Value);
+        var total = decimal.Parse(match.Groups["number"].Value, CultureInfo.InvariantCulture) * unit.Milliseconds;
+        return decimal.IsInteger(total) && total <= MaxMilliseconds ? TimeSpan.FromMilliseconds((long)total) : null;
+    }
+
+    [GeneratedRegex(@"\A(?<number>[0-9]{0,9}\.[0-9]{1,9})(?<unit>ms|[ywdhms])\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex FractionRegex();
 
     [GeneratedRegex(
         @"\A((?<y>[0-9]+)y)?((?<w>[0-9]+)w)?((?<d>[0-9]+)d)?((?<h>[0-9]+)h)?((?<m>[0-9]+)m)?((?<s>[0-9]+)s)?((?<ms>[0-9]+)ms)?\z",

@@ -13,6 +13,9 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
     /// <summary>The nesting limit. A configuration needs five levels, and with 100,000 the parser would effectively hang.</summary>
     private const int MaxDepth = 64;
 
+    /// <summary>The expansion of the <c>!!</c> with which the standard tags begin.</summary>
+    private const string StandardTag = "tag:yaml.org,2002:";
+
     private readonly RawSettings _values = new();
     private readonly List<ParsingEvent> _events = [];
 
@@ -110,6 +113,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
         eventIndex = _aliases.GetValueOrDefault(eventIndex, eventIndex);
         var node = _events[eventIndex];
         origin = origin with { Line = node.Start.Line };
+        var hasRejectedTag = RejectUnsupportedTag(node, origin);
         var prefix = schemaPath.Length == 0 ? "" : $"{schemaPath}.";
         string[] keys = [.. knownKeys.Where(path => path.StartsWith(prefix, StringComparison.Ordinal))
             .Select(path => path[prefix.Length..].Split('.', '[')[0]).Distinct()];
@@ -139,11 +143,11 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
                 AddNode(item, origin with { Key = $"{origin.Key}[{index}]" }, $"{schemaPath}[]");
             }
         }
-        else if (isScalar && node is Scalar text && !IsNull(text))
+        else if (!hasRejectedTag && isScalar && node is Scalar text && !IsNull(text))
         {
             _values.Add(origin.Key, ReadScalar(text, origin));
         }
-        else if (isScalar || isList || isListItem || !IsNull(node)) // An empty section is allowed.
+        else if (!hasRejectedTag && (isScalar || isList || isListItem || !IsNull(node))) // An empty section is allowed.
         {
             errors.Add(origin.Key.Length == 0 ? origin with { Key = "(file)" } : origin, DescribeWrongShape());
         }
@@ -179,6 +183,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
                 Key = origin.Key.Length == 0 ? name ?? "?" : $"{origin.Key}.{name ?? "?"}",
                 Line = key.Start.Line,
             };
+            RejectUnsupportedTag(key, keyOrigin);
             if (name is not null && !seenKeys.Add(name))
             {
                 errors.Add(keyOrigin with { Key = name }, "duplicate key");
@@ -193,6 +198,32 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
             }
         }
     }
+
+    /// <summary>
+    /// Records an error for a tag that would change the value in another tool, such as <c>!env</c>, and returns whether it did. The message
+    /// omits the tag, because an unquoted password that begins with <c>!</c> is parsed as one.
+    /// </summary>
+    private bool RejectUnsupportedTag(ParsingEvent node, SettingOrigin origin)
+    {
+        var isSupported = (node, GetTag(node)) switch
+        {
+            (_, null) => true,
+            (MappingStart, StandardTag + "map") or (SequenceStart, StandardTag + "seq") => true,
+            (Scalar, StandardTag + "str" or StandardTag + "int" or StandardTag + "float" or StandardTag + "bool") => true,
+            (Scalar, StandardTag + "null") => IsNull(node),
+            _ => false,
+        };
+        if (!isSupported)
+        {
+            errors.Add(
+                origin.Key.Length == 0 ? origin with { Key = "(file)" } : origin,
+                "unsupported YAML tag; write the value itself, and quote it if it begins with !");
+        }
+
+        return !isSupported;
+    }
+
+    private static string? GetTag(ParsingEvent node) => node is NodeEvent { Tag.IsEmpty: false } tagged ? tagged.Tag.Value : null;
 
     /// <param name="name">The unknown key, or null if it is not a scalar.</param>
     private static string SuggestKeys(string? name, string[] keys)
@@ -233,7 +264,8 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
         return new RawSetting(text, origin);
     }
 
-    private static bool IsNull(ParsingEvent node) => node is Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" };
+    private static bool IsNull(ParsingEvent node) =>
+        node is Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" } && GetTag(node) != StandardTag + "str";
 
     private static string DescribeNode(ParsingEvent node) => node switch
     {

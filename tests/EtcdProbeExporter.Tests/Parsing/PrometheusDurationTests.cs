@@ -47,6 +47,17 @@ public sealed class PrometheusDurationTests
     }
 
     [Theory]
+    [InlineData("1.5s", "fractions are not supported; use 1s500ms")]
+    [InlineData("0.25s", "fractions are not supported; use 250ms")]
+    [InlineData("1.1h", "fractions are not supported; use 1h6m")]
+    [InlineData("1.5d", "fractions are not supported; use 1d12h")]
+    [InlineData("0.5ms", "expected a duration such as 500ms, 5s or 1m30s")]
+    [InlineData("999.5y", "expected a duration such as 500ms, 5s or 1m30s")]
+    [InlineData("1.5", "expected a duration such as 500ms, 5s or 1m30s")]
+    public void Fraction_is_rejected_with_the_equal_duration_if_there_is_one(string text, string error) =>
+        PrometheusDuration.Parse(text).Error.Should().Be(error);
+
+    [Theory]
     [InlineData(0, "0s")]
     [InlineData(500, "500ms")]
     [InlineData(90_000, "1m30s")]
