@@ -99,7 +99,11 @@ internal static class EndpointFindings
     {
         var (endpoint, state) = context;
         var (summary, evidence) = Describe(cause, endpoint, state);
-        var fault = Finding.CreateFault(cause, endpoint.Label, summary, evidence) with { StepTemplate = FindStepTemplate(cause, context) };
+        var fault = Finding.CreateFault(cause, endpoint.Label, summary, evidence) with
+        {
+            StepTemplate = FindStepTemplate(cause, context),
+            IsUnlisted = cause == MembershipCauses.Removed || UnreachableStep.MayBeRemoved(cause, context),
+        };
 
         // The views always show the summary, but not the evidence.
         return OtherHistoryEvidence.Find(endpoint, state) is { } history

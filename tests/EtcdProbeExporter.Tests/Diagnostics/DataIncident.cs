@@ -13,6 +13,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics;
 /// <list type="table">
 /// <item><c>h</c> has the original data. <c>l</c> is the same without a leader.</item>
 /// <item><c>e</c> was started empty and has the same IDs. <c>n</c> is the same with new IDs.</item>
+/// <item><c>a</c> was started empty as the only member, and has the same IDs, like the first node of a cluster that grew.</item>
 /// <item><c>r</c> was restored with new IDs, and <c>u</c> is the same on etcd 3.5, which lists no name until a member starts.</item>
 /// <item><c>s</c> and <c>x</c> are each a cluster of their own, and <c>o</c> is another cluster that has been running and has keys.</item>
 /// <item><c>-</c> refuses connections, and <c>?</c> does not respond. <c>!</c> accepts connections, and does not respond.</item>
@@ -119,6 +120,7 @@ internal sealed class DataIncident
             'h' or 'f' => (TestMembers.Status(id, 1, term: 7, commit: 520, revision: 500), original),
             'l' => (TestMembers.Status(id, 0, term: 7, commit: 520, revision: 500), original),
             'e' => (TestMembers.Status(id, 1, commit: 7, revision: 1), newLog),
+            'a' => (TestMembers.Status(id, id, commit: 4, revision: 1), [original[(int)id - 1]]),
             'n' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 1, cluster: NewClusterId), newIds),
             'r' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 13, cluster: NewClusterId), newIds),
             'u' => (TestMembers.Status(id + 10, 11, commit: 7, revision: 13, cluster: NewClusterId), unnamed),

@@ -145,7 +145,7 @@ internal static class Ranking
             return Urgency.BlocksRecovery;
         }
 
-        // Other faults, then a rollback, slowness that affects clients, and a member with another history.
+        // Other faults, then a rollback, an unlisted member, slowness that affects clients, and a member with another history.
         if (finding.IsRollback)
         {
             return Urgency.Rollback;
@@ -180,6 +180,7 @@ internal static class Ranking
         { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } }
             when EndpointConditions.IsAnyMemberLeaderless(state) =>
             Urgency.ExporterWhileLeaderless,
+        { IsUnlisted: true } => Urgency.UnlistedMember,
         _ when step.Action is RemediationAction.Investigate or RemediationAction.Wait => Urgency.Investigate,
         { Cause.IsExporterSide: true } => Urgency.RepairExporter,
         _ => Urgency.Repair,

@@ -30,6 +30,9 @@ internal enum Urgency
     /// <summary>The revision went back. That is reported for an hour, so it must not hide the step for a member that fails.</summary>
     Rollback,
 
+    /// <summary>A member that is not in the member list. After a rollback, it may have the only copy of the data.</summary>
+    UnlistedMember,
+
     /// <summary>Slowness that affects clients.</summary>
     Degradation,
 

@@ -99,6 +99,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>Whether the member does not respond, and there is evidence that its data is not that of the running members.</summary>
     public bool HasOtherHistory { get; init; }
 
+    /// <summary>Whether the endpoint fails, and the running members do not list its member.</summary>
+    public bool IsUnlisted { get; init; }
+
     public bool IsAboutData => Cause?.IsAboutData == true && !IsFromUnrelatedCluster;
 
     /// <summary>Whether the finding is severe enough to page, and affects clients now.</summary>

@@ -37,7 +37,10 @@ internal static class UnreachableStep
             return IsProxy(context.Endpoint, context.State) ? ProxyDown : Refusing;
         }
 
-        var isUnexplained = cause == NetworkCauses.Unreachable || cause == NetworkCauses.DnsNameNotFound;
-        return isUnexplained && IsUnlisted(context.Endpoint, context.State) ? Unlisted : null;
+        return MayBeRemoved(cause, context) ? Unlisted : null;
     }
+
+    /// <summary>Returns whether nothing explains the failure, and every listed member has another address.</summary>
+    public static bool MayBeRemoved(Cause cause, CauseContext context) =>
+        (cause == NetworkCauses.Unreachable || cause == NetworkCauses.DnsNameNotFound) && IsUnlisted(context.Endpoint, context.State);
 }

@@ -57,6 +57,17 @@ public sealed class OtherHistoryTests
         $"{step.Cause.Name} {step.Endpoint}".Should().Be(first);
     }
 
+    [Theory]
+    [InlineData("hhh --- a-- a-- a--")]
+    [InlineData("h-- --- a-- a-- a--")] // The other members never responded to this exporter.
+    public void Rollback_precedes_the_members_that_the_emptied_node_does_not_list(string incident)
+    {
+        var diagnosis = new DataIncident().Run(incident);
+
+        diagnosis.FirstStep!.Cause.Name.Should().Be("rolled_back");
+        diagnosis.GetStepText(FindFaultOfThird(diagnosis)).Should().Contain("remov");
+    }
+
     /// <summary>k3s and RKE2 restore on one server, while the others are stopped and still have the old data.</summary>
     [Theory]
     [InlineData("hhh --- s-- s-- s--")]
