@@ -302,7 +302,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
-          disk_hangs: "Check the disk of node {node} (iostat -x, dmesg), which likely blocks the WAL of member {member}. If it still hangs, follow {Platforms: Stop a member; Move the clients}."
+          disk_hangs: "Check the disk of node {node} (iostat -x, dmesg), which likely blocks the WAL of member {member}. If it still hangs, follow {Platforms: Move the clients}."
           applies_nothing: "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not restart it: a large delete or compaction would start over."
           backend_hangs: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for a defragmentation, snapshot or large request."
           nothing_applied: "Wait, and do not restart any member: all are likely applying a large delete or compaction, which would start over. If it lasts, check the leader's log output, CPU and disk."
