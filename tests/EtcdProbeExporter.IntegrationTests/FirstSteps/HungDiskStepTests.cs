@@ -24,7 +24,7 @@ public sealed class HungDiskStepTests
             await recorder.WaitForAsync(s => s.Cause == "disk_hangs", "the first step is about the hung disk");
             await recorder.RecordIntervalsAsync(healthy, 12);
             recorder.Steps.SkipWhile(s => s.Cause != "disk_hangs").Should()
-                .OnlyContain(s => s.Action == "look" && s.Member == hung.Name && s.Mentions("Stop a member"));
+                .OnlyContain(s => s.Action == "look" && s.Member == hung.Name && s.Mentions("Move the clients"));
             await hung.TerminateAsync(TimeSpan.FromSeconds(1));
         }
 

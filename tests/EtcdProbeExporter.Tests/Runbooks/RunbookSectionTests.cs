@@ -19,7 +19,7 @@ public sealed class RunbookSectionTests
     [InlineData("down", "MemberWillNotStart#start-a-member")]
     [InlineData("down_after_split", "EtcdSplitBrain#copy-and-compare-the-data")]
     [InlineData("frozen", "Platforms#restart-a-member")]
-    [InlineData("disk_hangs", "Platforms#stop-a-member")]
+    [InlineData("disk_hangs", "Platforms#move-the-clients")]
     [InlineData("removed", "MemberWillNotStart#replace-a-member")]
     [InlineData("not_joined", "MemberWillNotStart#find-the-cause")]
     [InlineData("restarting", "MemberWillNotStart#find-the-cause")]

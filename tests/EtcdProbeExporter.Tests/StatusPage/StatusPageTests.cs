@@ -205,7 +205,7 @@ public sealed class StatusPageTests
     [Fact]
     public void First_step_links_to_the_section_of_its_procedure() =>
         RenderPage(TestClusters.CreateReport(TestClusters.HungLeader())).Split("First step:")[1].Split("</div>")[0].Should()
-            .Contain("<a href=\"runbooks/Platforms?cluster=prod&amp;endpoint=m1%3A2379#stop-a-member\">");
+            .Contain("<a href=\"runbooks/Platforms?cluster=prod&amp;endpoint=m1%3A2379#move-the-clients\">");
 
     [Fact]
     public void First_step_for_an_unresponsive_member_links_to_the_startup_runbook()

@@ -194,7 +194,7 @@ public sealed class RoutesTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("/runbooks/EtcdEndpointWriteStalled", "href=\"Platforms?cluster=prod#stop-a-member\">Platforms: Stop")]
+    [InlineData("/runbooks/EtcdEndpointWriteStalled", "href=\"Platforms?cluster=prod#move-the-clients\">Platforms: Move")]
     [InlineData("/runbooks/Restore", "Cluster <strong>prod</strong>")]
     [InlineData("/runbooks/", "Cluster <strong>prod</strong>")]
     [InlineData("/runbooks/Restore?endpoint=m2:2379", "href=\"./?cluster=prod&amp;endpoint=m2%3A2379\"")]

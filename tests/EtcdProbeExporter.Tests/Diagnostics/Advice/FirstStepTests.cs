@@ -25,7 +25,8 @@ public sealed class FirstStepTests
 
         diagnosis.GetStep(finding)
             .Should().BeEquivalentTo(new { Action = RemediationAction.Stop, Member = "m1" });
-        diagnosis.GetStepText(finding).Should().Mention("node m1", "WAL", "member m1", "Stop a member", "Move the clients");
+        diagnosis.GetStepText(finding).Should().Mention("node m1", "WAL", "member m1", "Move the clients");
+        diagnosis.GetStepText(finding).Should().NotContain("Stop a member", "packet loss between the peers looks the same at first");
         new FindingDocument(finding, diagnosis, new Uri("http://e/")).RunbookUrl.Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }
