@@ -145,7 +145,7 @@ internal static class StatusTextFormatter
             return state.View.Members.Count > 0 ? $"saw {state.View.Members.Count} of an unknown number of members" : null;
         }
 
-        var covered = voters.Count(voter => voter.IsKnown);
+        var covered = CountCovered(voters, state.View);
         return covered < voters.Count ? $"saw only {covered} of {voters.Count} voting members" : null;
     }
 
@@ -157,10 +157,14 @@ internal static class StatusTextFormatter
             return "The number of voting members is unknown, because no endpoint returned the member list.";
         }
 
-        var covered = voters.Count(voter => voter.IsKnown);
+        var covered = CountCovered(voters, view);
         var coverage = $"This result covers {covered} of {voters.Count} voting {(voters.Count == 1 ? "member" : "members")}.";
         return covered == voters.Count ? coverage : $"{coverage} To check them all, list each one's own address in the endpoints.";
     }
+
+    /// <summary>A member that has become a separate cluster matches no voter, but it was probed.</summary>
+    private static int CountCovered(IEnumerable<Voter> voters, ClusterView view) =>
+        voters.Count(voter => voter.IsKnown || view.IsSplitOff(voter.Member));
 
     private static void WriteFindings(
         StringBuilder text, Diagnosis diagnosis, bool useColor, int width, ClusterConfiguration? cluster)

@@ -5,6 +5,7 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Results;
 using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Reports.Text;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
@@ -59,6 +60,11 @@ public sealed class SplitMemberTests
         new ClusterReport(diagnosis).Headline.Should().Mention("m3", "split brain").And.NotContainAny("writable", "succeed");
         diagnosis.Findings.Should().NotContain(finding => finding.Text.Contains("not probed"));
     }
+
+    [Fact]
+    public void Check_counts_the_separate_member_as_seen() =>
+        StatusTextFormatter.Format(new ClusterReport(Diagnose(Member(1), Member(2), Separate)), useColor: false).Should()
+            .StartWith("prod: ").And.Contain("covers 3 of 3 voting members");
 
     [Fact]
     public void Member_that_responds_first_in_the_first_round_is_not_taken_for_the_original_cluster()
