@@ -473,7 +473,7 @@ groups:
           group by (etcd_cluster) (
             etcd_probe_json_gateway_failure_info{expected="configured"}
               or etcd_probe_json_gateway_failure_info{expected="observed",reason!="common_name"}
-              or etcd_probe_json_gateway_failure_info{expected="unknown",reason!="common_name"}
+              or etcd_probe_json_gateway_failure_info{expected=~"unknown|no",reason!="common_name"}
                 and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
               or ALERTS{alertname="EtcdJsonGatewayFailing",alertstate="firing",etcd_problem="json_gateway"} and on (etcd_cluster) (
                 last_over_time(etcd_probe_json_gateway_enabled[10m])
@@ -494,7 +494,7 @@ groups:
         expr: |
           group by (etcd_cluster, etcd_endpoint, reason) (
             etcd_probe_json_gateway_failure_info{expected=~"configured|observed"}
-              or etcd_probe_json_gateway_failure_info{expected="unknown",reason!="common_name"}
+              or etcd_probe_json_gateway_failure_info{expected=~"unknown|no",reason!="common_name"}
                 and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
           ) unless on (etcd_cluster) ALERTS{alertname="EtcdJsonGatewayFailing",alertstate="firing",etcd_problem="json_gateway"}
         for: 2m

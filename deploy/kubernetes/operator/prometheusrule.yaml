@@ -1968,7 +1968,7 @@ spec:
           (
             etcd_probe_json_gateway_failure_info{expected="configured"}
               or etcd_probe_json_gateway_failure_info{expected="observed",reason!="common_name"}
-              or etcd_probe_json_gateway_failure_info{expected="unknown",reason!="common_name"}
+              or etcd_probe_json_gateway_failure_info{expected=~"unknown|no",reason!="common_name"}
                 and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
           ) and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_json_gateway_success == 0
             or ALERTS{alertname="EtcdJsonGatewayFailing",alertstate="firing",etcd_problem="json_gateway"} and on (etcd_cluster) (
@@ -2015,7 +2015,7 @@ spec:
           (
             (
               etcd_probe_json_gateway_failure_info{expected=~"configured|observed"}
-                or etcd_probe_json_gateway_failure_info{expected="unknown",reason!="common_name"}
+                or etcd_probe_json_gateway_failure_info{expected=~"unknown|no",reason!="common_name"}
                   and on (etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_json_gateway:worked == 1
             ) and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_json_gateway_success == 0
           ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info

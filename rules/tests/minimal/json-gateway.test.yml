@@ -136,6 +136,25 @@ tests:
         eval_time: 10m
         exp_samples:
           - { labels: '{severity="critical"}', value: 1 }
+  - name: 'A gateway that has worked is not excused by a restarted exporter'
+    interval: 15s
+    input_series:
+      - { series: 'up{job="any",instance="x:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379"}', values: '1x40 stale' }
+      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",expected="no",reason="not_found"}', values: '_x4 1x56' }
+    promql_expr_test:
+      - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{severity="warning"}', value: 1 }
+      - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing",severity="critical"})'
+        eval_time: 14m
+        exp_samples:
+          - { labels: '{severity="critical"}', value: 1 }
   - name: 'A load balancer that forwards only gRPC stays quiet'
     interval: 15s
     input_series:

@@ -1161,7 +1161,7 @@ groups:
             (
               etcd_probe_json_gateway_failure_info{${probe_selector},expected="configured"}
                 or etcd_probe_json_gateway_failure_info{${probe_selector},expected="observed",reason!="common_name"}
-                or etcd_probe_json_gateway_failure_info{${probe_selector},expected="unknown",reason!="common_name"}
+                or etcd_probe_json_gateway_failure_info{${probe_selector},expected=~"unknown|no",reason!="common_name"}
                   and on (${cluster_labels, etcd_endpoint}) etcd_endpoint:etcd_probe_json_gateway:worked == 1
             ) and on (${series_labels}) etcd_probe_json_gateway_success{${probe_selector}} == 0
               or ALERTS{alertname="EtcdJsonGatewayFailing",alertstate="firing",etcd_problem="json_gateway"} and on (${cluster_labels}) (
@@ -1198,7 +1198,7 @@ groups:
             (
               (
                 etcd_probe_json_gateway_failure_info{${probe_selector},expected=~"configured|observed"}
-                  or etcd_probe_json_gateway_failure_info{${probe_selector},expected="unknown",reason!="common_name"}
+                  or etcd_probe_json_gateway_failure_info{${probe_selector},expected=~"unknown|no",reason!="common_name"}
                     and on (${cluster_labels, etcd_endpoint}) etcd_endpoint:etcd_probe_json_gateway:worked == 1
               ) and on (${series_labels}) etcd_probe_json_gateway_success{${probe_selector}} == 0
             ) ${join_member}

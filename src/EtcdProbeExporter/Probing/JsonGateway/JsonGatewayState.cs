@@ -121,10 +121,17 @@ internal sealed record JsonGatewayState(bool IsProbed)
 
         // Discovery adds no second address for the member behind a configured one. If no endpoint has an advertised address, the user
         // has likely listed every member under another name.
-        return (state.UsesDiscovery && state.Endpoints.Any(IsMemberAddress))
+        return (state.UsesDiscovery && state.Endpoints.Any(IsMemberAddress) && !IsLocalMemberPort(endpoint.Probes.Address, state))
             || state.Endpoints.Any(other => other.Label != endpoint.Label && other.LastMemberId == endpoint.LastMemberId);
 
         bool IsMemberAddress(EndpointHealth other) => ClusterMember.IsOwnAddress(other.Probes.Address.Authority, state.View.MemberList);
+    }
+
+    /// <summary>A member usually listens on its advertised port of the loopback address too, which is the default endpoint.</summary>
+    private static bool IsLocalMemberPort(EndpointAddress address, ClusterState state)
+    {
+        var advertised = state.View.MemberList?.SelectMany(member => member.ClientUrls) ?? [];
+        return address.IsLoopback && advertised.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Port == address.Port);
     }
 }
 

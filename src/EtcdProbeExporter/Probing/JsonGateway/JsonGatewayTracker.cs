@@ -56,25 +56,32 @@ internal sealed partial class JsonGatewayTracker : IEvidenceCollector
 
     private void LogChanges(JsonGatewayState previous, ClusterState state)
     {
-        foreach (var endpoint in state.Endpoints)
+        foreach (var (label, gateway) in _gateways.LastFailures)
         {
-            var result = JsonGatewayState.FindResult(endpoint);
-            var lastKind = previous.LastFailures.GetValueOrDefault(endpoint.Label)?.Failure.Kind;
-            if (result?.Failure is { } failure && failure.Kind != lastKind)
+            var last = previous.LastFailures.GetValueOrDefault(label);
+            if (gateway.Failure.Kind == last?.Failure.Kind && gateway.IsProblem == last.IsProblem)
             {
-                Log.ProbeFailed(_logger, endpoint.Label, state.Name, failure.Kind.Label(), failure.ToString());
+                continue;
             }
-            else if (result is { Failure: null } && lastKind is not null)
+
+            var level = gateway.IsProblem ? LogLevel.Warning : LogLevel.Information;
+            Log.ProbeFailed(_logger, level, label, state.Name, gateway.Failure.Kind.Label(), gateway.Failure.ToString());
+        }
+
+        foreach (var label in previous.LastFailures.Keys)
+        {
+            if (state.FindEndpoint(label) is { } endpoint && JsonGatewayState.FindResult(endpoint) is { Failure: null })
             {
-                Log.ProbeRecovered(_logger, endpoint.Label, state.Name);
+                Log.ProbeRecovered(_logger, label, state.Name);
             }
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(141, LogLevel.Warning, "JSON gateway probe failed")]
-        public static partial void ProbeFailed(ILogger logger, string endpoint, string cluster, string reason, string detail);
+        [LoggerMessage(EventId = 141, Message = "JSON gateway probe failed")]
+        public static partial void ProbeFailed(
+            ILogger logger, LogLevel level, string endpoint, string cluster, string reason, string detail);
 
         [LoggerMessage(142, LogLevel.Information, "JSON gateway probe recovered")]
         public static partial void ProbeRecovered(ILogger logger, string endpoint, string cluster);

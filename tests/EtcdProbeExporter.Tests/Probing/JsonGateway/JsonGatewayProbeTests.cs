@@ -106,6 +106,22 @@ public sealed class JsonGatewayProbeTests
             recovered => recovered.Should().Contain("probe recovered"));
     }
 
+    [Fact]
+    public async Task Gateway_that_never_worked_is_logged_without_a_warning()
+    {
+        await using var gateway = await FakeJsonGateway.StartAsync();
+        await using var member = await FakeEtcdMember.StartAsync(1);
+        gateway.Respond = _ => NotFound;
+        using var log = new RecordingLoggerFactory();
+        var cluster = TestDependencies.CreateClusterContext(CreateConfiguration(gateway, setting: null, member), loggers: log);
+        using var monitor = new ClusterMonitor(cluster, FeatureProbes.All);
+
+        await RunUntilAsync(monitor, () => monitor.Latest.JsonGateways is { Failing.Count: 1 }, "the failure is evaluated");
+
+        log.Lines.Should().ContainSingle(line => line.Contains("JSON gateway", StringComparison.Ordinal))
+            .Which.Should().StartWith("level=info");
+    }
+
     /// <summary>Otherwise, one broken gateway would be the cluster's only result for long enough to page.</summary>
     [Fact]
     public async Task Endpoints_of_a_cluster_share_their_turn()

@@ -84,6 +84,7 @@ public sealed class JsonGatewayFindingsTests
     [InlineData("balancer m2 m3", true, false)]
     [InlineData("balancer m2 m3", false, true)]
     [InlineData("m1 m2 m3", true, true)]
+    [InlineData("127.0.0.1 m2 m3", true, true)]
     [InlineData("alias1 alias2 alias3", true, true)]
     public void Discovery_excuses_an_address_that_no_member_advertises(string hosts, bool usesDiscovery, bool isProblem)
     {
