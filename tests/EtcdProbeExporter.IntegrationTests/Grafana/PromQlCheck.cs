@@ -30,7 +30,7 @@ internal sealed record PromQlCheck(string Panel, string Expression, string Time,
         {
             // promtool loads samples only up to the last multiple of the evaluation interval, which is 1m by default.
             await File.WriteAllTextAsync(file, JsonSerializer.Serialize(new { evaluation_interval = interval, tests = new[] { test } }));
-            (await Promtool.TestRulesAsync("promtool", file)).Should().Contain("SUCCESS");
+            await Promtool.AssertPassesAsync(Promtool.Oldest, file);
         }
         finally
         {

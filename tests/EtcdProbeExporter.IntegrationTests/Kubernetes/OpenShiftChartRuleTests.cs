@@ -37,6 +37,6 @@ public sealed class OpenShiftChartRuleTests
                   - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 20m, exp_samples: [{ labels: '{}', value: 1 }] }
             """);
 
-        (await Promtool.TestRulesAsync(Promtool.Newest, test.Path)).Should().Contain("SUCCESS");
+        await Promtool.AssertPassesAsync(Promtool.Newest, test.Path);
     }
 }

@@ -61,7 +61,7 @@ public sealed class FleetRuleTests : IDisposable
         var path = Path.Combine(_directory.CreateSubdirectory("rules/tests").FullName, file);
         File.Copy(Path.Combine(Promtool.TestsDirectory, file), path);
 
-        (await Promtool.TestRulesAsync(Promtool.Newest, path)).Should().Contain("SUCCESS");
+        await Promtool.AssertPassesAsync(Promtool.Newest, path);
     }
 
     /// <summary>The unnamed cluster dbx1 would match db.1 without escaping. The last row also has targets without a cluster.</summary>

@@ -15,9 +15,7 @@ public sealed class MinimalRulesReplayTests
     {
         var files = Directory.GetFiles(Path.Combine(Promtool.TestsDirectory, "minimal"), "*.test.yml");
 
-        var output = await Promtool.TestRulesAsync(Promtool.Oldest, files);
-
-        output.Should().Contain("SUCCESS");
+        await Promtool.AssertPassesAsync(Promtool.Oldest, files);
     }
 
     [ToolTheory(Tools.NewestPromtool)]

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// release. The test output lists the alerts of each deployment.
 /// </summary>
 [Trait("Bound", "cpu")]
-public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache cache) : IClassFixture<ReplayCache>, IDisposable
+public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("paging-scorecard-");
 
@@ -43,7 +43,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var firstPages = new List<TimeSpan?>();
         foreach (var recording in row.LoadWithHistories())
         {
-            var pages = AssertRow(row, Deployment.OneExporter, await ReplayAsync(row, recording, [Deployment.OneExporter]));
+            var pages = AssertRow(row, Deployment.OneExporter, await ReplayAsync(recording, [Deployment.OneExporter]));
             firstPages.Add(FindFirstPage(pages));
             if (row.OtherPages is { } others)
             {
@@ -67,7 +67,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var firstPagesWithSlowScrapes = new List<TimeSpan?>();
         foreach (var recording in row.LoadWithHistories())
         {
-            var alerts = await ReplayAsync(row, recording, [Deployment.OneExporter, .. others]);
+            var alerts = await ReplayAsync(recording, [Deployment.OneExporter, .. others]);
             foreach (var deployment in others)
             {
                 var pages = AssertRow(row, deployment, alerts);
@@ -116,7 +116,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var row = ScorecardRow.Get(scenario);
         foreach (var recording in row.LoadWithHistories())
         {
-            var alerts = await ReplayMinimalRulesAsync(row, recording);
+            var alerts = await ReplayMinimalRulesAsync(recording);
 
             output.WriteLine(string.Join(", ", alerts.OrderBy(alert => alert.After)));
             AssertMinimalRow(row, alerts);
@@ -131,8 +131,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var row = ScorecardRow.Get(scenario);
         foreach (var recording in row.LoadWithHistories())
         {
-            var minimal = FindFirstPage(await ReplayMinimalRulesAsync(row, recording));
-            var full = FindFirstPage((await ReplayAsync(row, recording, [Deployment.OneExporter]))[Deployment.OneExporter]);
+            var minimal = FindFirstPage(await ReplayMinimalRulesAsync(recording));
+            var full = FindFirstPage((await ReplayAsync(recording, [Deployment.OneExporter]))[Deployment.OneExporter]);
 
             (full ?? TimeSpan.MaxValue).Should().BeLessThanOrEqualTo(minimal + Recording.ScrapeInterval ?? TimeSpan.MaxValue);
         }
@@ -208,7 +208,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
             output.WriteLine($"the previous release pages after {FormatSlowest([previous])}");
             if (row.Page is not null && previous is not null)
             {
-                var current = await ReplayAsync(row, recording, [Deployment.OneExporter]);
+                var current = await ReplayAsync(recording, [Deployment.OneExporter]);
                 FindFirstPage(current[Deployment.OneExporter]).Should().BeLessThanOrEqualTo(previous.Value);
             }
 
@@ -224,7 +224,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
     {
         var row = ScorecardRow.Get("member-removed");
 
-        var alerts = await ReplayAsync(row, row.Load(), [Deployment.OneExporter]);
+        var alerts = await ReplayAsync(row.Load(), [Deployment.OneExporter]);
 
         alerts[Deployment.OneExporter].Should().Contain(alert => alert.Name == "EtcdFaultToleranceExhausted");
     }
@@ -290,17 +290,15 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
     }
 
-    private Task<IReadOnlyList<FiredAlert>> ReplayMinimalRulesAsync(ScorecardRow row, Recording recording)
+    private static Task<IReadOnlyList<FiredAlert>> ReplayMinimalRulesAsync(Recording recording)
     {
         var series = Deployment.OneExporter.SelectSeries(recording).Where(one => one.Target != Deployment.AdditionalExporter);
-        return cache.GetOrAdd(
-            (row.Scenario, recording.History, RuleFiles.MinimalRulesPath),
-            () => RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath], recording.History));
+        return RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath], recording.History);
     }
 
     /// <summary>Replays the deployments concurrently, because the tests of one class would otherwise use a single CPU.</summary>
     private async Task<IReadOnlyDictionary<Deployment, IReadOnlyList<FiredAlert>>> ReplayAsync(
-        ScorecardRow row, Recording recording, IReadOnlyList<Deployment> deployments)
+        Recording recording, IReadOnlyList<Deployment> deployments)
     {
         var rules = new Dictionary<Deployment, string[]>();
         var replays = new ConcurrentDictionary<Deployment, IReadOnlyList<FiredAlert>>();
@@ -310,11 +308,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         }
 
         await Parallel.ForEachAsync(deployments, async (deployment, _) => replays[deployment] =
-            await cache.GetOrAdd((row.Scenario, recording.History, deployment.Name), () => RunAsync(deployment)));
+            await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment], recording.History));
         return replays;
-
-        Task<IReadOnlyList<FiredAlert>> RunAsync(Deployment deployment) =>
-            RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment], recording.History);
     }
 
     /// <summary>Returns the alerts that page.</summary>

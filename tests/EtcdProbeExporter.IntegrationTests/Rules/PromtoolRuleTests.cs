@@ -24,7 +24,7 @@ public sealed class PromtoolRuleTests
         {
             var files = TestEffort.IsExhaustive ? [path] : RuleTestSplitter.Split(path, directory.FullName);
 
-            (await Promtool.TestRulesAsync(Promtool.Oldest, files)).Should().Contain("SUCCESS");
+            await Promtool.AssertPassesAsync(Promtool.Oldest, files);
         }
         finally
         {

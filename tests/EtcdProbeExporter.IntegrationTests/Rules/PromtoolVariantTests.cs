@@ -33,7 +33,7 @@ public sealed class PromtoolVariantTests
             await File.WriteAllTextAsync(path, variants);
             var files = TestEffort.IsExhaustive ? [path] : RuleTestSplitter.Split(path, directory.FullName);
 
-            (await Promtool.TestRulesAsync(Promtool.Newest, files)).Should().Contain("SUCCESS");
+            await Promtool.AssertPassesAsync(Promtool.Newest, files);
         }
         finally
         {

@@ -2,13 +2,14 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness.Alerting;
-using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>Evaluates rule files over recorded series with promtool.</summary>
 internal static partial class RecordingReplay
 {
+    private const int TestFailed = 1;
+
     /// <summary>An alert that always fires, which shows that promtool has evaluated the rules.</summary>
     private const string ControlRules = """
         groups:
@@ -41,20 +42,20 @@ internal static partial class RecordingReplay
             await File.WriteAllTextAsync(file, FormatTest(series, history, duration, interval, [.. ruleFiles, control]));
 
             // promtool prints alerts only if they are unexpected. The test expects none.
-            await using var promtool = RunningProcess.Start("env", ["GOGC=400", Promtool.Newest, "test", "rules", file]);
-            await promtool.WaitForExitAsync(TimeSpan.FromMinutes(30));
-            var output = promtool.Output + promtool.Errors;
+            var cache = new PromtoolCache(Promtool.Newest, file);
+            var (exitCode, output) = cache.Read() is { } cached ? (TestFailed, cached) : await Promtool.RunAsync(Promtool.Newest, file);
             var alerts = ParseAlerts(output, faultAt: history + Recording.FaultAt);
             if (Regex.Match(output, "(?m)^ *rule: .*") is { Success: true } error)
             {
                 throw new InvalidOperationException($"a rule failed: {error}");
             }
 
-            if (!alerts.Exists(alert => alert.Name == "Control"))
+            if (exitCode != TestFailed || !alerts.Exists(alert => alert.Name == "Control"))
             {
                 throw new InvalidOperationException($"promtool did not evaluate the rules: {output}");
             }
 
+            cache.Write(output);
             return alerts.FindAll(alert => alert.Name is not ("Control" or "EtcdProbeWatchdog"));
         }
         finally
