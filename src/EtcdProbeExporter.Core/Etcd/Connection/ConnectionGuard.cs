@@ -107,10 +107,16 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
         }
 
         _isPrefaceSent = true;
-        Volatile.Write(ref _writingSince, time.GetTimestamp());
         try
         {
-            await inner(buffer, cancellationToken);
+            // Only a write that has to wait is timed. Any other takes long only if this thread is paused, which is not the server's fault.
+            var write = inner(buffer, cancellationToken);
+            if (!write.IsCompleted)
+            {
+                Volatile.Write(ref _writingSince, time.GetTimestamp());
+            }
+
+            await write;
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException or InvalidOperationException)
         {

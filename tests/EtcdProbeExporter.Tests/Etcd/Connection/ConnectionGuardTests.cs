@@ -7,8 +7,11 @@ public sealed class ConnectionGuardTests
 {
     private static readonly byte[] Settings = [0, 0, 0, 4, 0, 0, 0, 0, 0];
 
-    private readonly ConnectionGuard _guard = new(
-        new ConnectionTrace(usesTls: false, 0), new TrafficAllowance(1000), new IdleTimer(TimeProvider.System), TimeProvider.System);
+    private readonly FakeTimeProvider _time = new();
+    private readonly ConnectionGuard _guard;
+
+    public ConnectionGuardTests() =>
+        _guard = new(new ConnectionTrace(usesTls: false, 0), new TrafficAllowance(1000), new IdleTimer(_time), _time);
 
     /// <summary>When a socket is shut down and then closed, a race decides whether its pending read returns 0 or throws.</summary>
     [Theory]
@@ -38,6 +41,36 @@ public sealed class ConnectionGuardTests
         (await reading.Should().ThrowAsync<ConnectionEndedException>()).Which.Failure.Detail.Should().Be(expectedDetail);
     }
 
+    [Fact]
+    public async Task Server_that_sends_while_a_write_has_waited_for_over_ten_seconds_is_disconnected()
+    {
+        var drained = new TaskCompletionSource();
+        var writing = _guard.WriteAsync((_, _) => new(drained.Task), Settings, CancellationToken.None);
+
+        var receiving = () => ReceiveAfterAsync(TimeSpan.FromSeconds(11));
+
+        await receiving.Should().ThrowAsync<ConnectionEndedException>().WithMessage("*has stopped reading");
+        drained.SetResult();
+        await writing;
+    }
+
+    [Fact]
+    public async Task Pause_of_the_exporter_during_a_write_is_not_blamed_on_the_server()
+    {
+        Task<int>? receiving = null;
+
+        await _guard.WriteAsync(
+            (_, _) =>
+            {
+                receiving = ReceiveAfterAsync(TimeSpan.FromSeconds(11));
+                return ValueTask.CompletedTask;
+            },
+            Settings,
+            CancellationToken.None);
+
+        (await receiving!).Should().Be(Settings.Length);
+    }
+
     /// <summary>The handler waits for data with a zero-byte read and then reads into a buffer.</summary>
     [Theory]
     [InlineData(true)]
@@ -62,6 +95,12 @@ public sealed class ConnectionGuardTests
         }
 
         (context.YieldCount > 0).Should().Be(isBusy);
+    }
+
+    private async Task<int> ReceiveAfterAsync(TimeSpan delay)
+    {
+        _time.Advance(delay);
+        return await _guard.ReadAsync((_, _) => new(Settings.Length), Settings.ToArray(), CancellationToken.None);
     }
 
     /// <summary>Counts the continuations that are posted instead of running inline.</summary>
