@@ -188,13 +188,9 @@ internal sealed class ScenarioRun : IAsyncDisposable
     private IEnumerable<ScrapeTarget> CreateTargets() =>
     [
         .. _exporters.Select((exporter, i) => new ScrapeTarget(
-            exporter.Name, $"127.0.0.1:{exporter.Process.Port}", i, $"job=\"kv-probe\",instance=\"{exporter.Name}:10379\"")),
+            exporter.Name, $"127.0.0.1:{exporter.Process.Port}", i, ScrapeLog.FormatExporterLabels(exporter.Name))),
         .. _members.Select((member, i) => new ScrapeTarget(
-            RecordedSeries.MemberTarget,
-            member.Endpoint,
-            i,
-            $"job=\"kv-members\",instance=\"{member.Endpoint}\",etcd_cluster=\"default\",etcd_endpoint=\"{member.Endpoint}\","
-                + $"etcd_member=\"{member.Name}\"")),
+            RecordedSeries.MemberTarget, member.Endpoint, i, ScrapeLog.FormatMemberLabels(member.Endpoint, member.Name))),
     ];
 
     /// <summary>Replaces the random loopback ports with one host name per member.</summary>

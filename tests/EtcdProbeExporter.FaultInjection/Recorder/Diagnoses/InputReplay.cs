@@ -27,6 +27,7 @@ internal sealed class InputReplay : TimeProvider
     private readonly ClusterDiagnoser _diagnoser = new();
     private readonly Dictionary<(string? Endpoint, ProbeOperation Operation), OperationHistory> _operations = [];
     private readonly List<(EndpointSnapshot Endpoint, int Index)> _pendingFetches = [];
+    private readonly HashSet<string> _startedEndpoints = [];
     private Instant _now = InputRecording.Start;
 
     public InputReplay(InputRecording recording, string ruleValues = "")
@@ -48,6 +49,11 @@ internal sealed class InputReplay : TimeProvider
     /// <summary>The recorder of the incidents. A test can replace it with one that has a journal.</summary>
     public IncidentRecorder History { get; set; }
 
+    /// <summary>Also receives each probe's result, and the start of each endpoint's probes.</summary>
+    public IProbeObserver? Observer { get; set; }
+
+    public ClusterContext Cluster => _cluster;
+
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
     /// <summary>Returns the report of each evaluation after the first probe round.</summary>
@@ -58,13 +64,17 @@ internal sealed class InputReplay : TimeProvider
     public static List<ClusterReport> Run(InputRecording recording, TimeSpan? scrapeInterval = null, string ruleValues = "") =>
         new InputReplay(recording, ruleValues).Run(scrapeInterval);
 
-    public List<ClusterReport> Run(TimeSpan? scrapeInterval = null)
+    public List<ClusterReport> Run(TimeSpan? scrapeInterval = null) =>
+        [.. EvaluateAll(scrapeInterval).SkipWhile(report => !report.State.Probes.IsFirstRoundComplete)];
+
+    /// <summary>Advances the clock to the next evaluation whenever the caller takes a report.</summary>
+    public IEnumerable<ClusterReport> EvaluateAll(TimeSpan? scrapeInterval)
     {
-        var (reports, scrapedAt) = (new List<ClusterReport>(), InputRecording.Start);
+        var scrapedAt = InputRecording.Start;
         foreach (var evaluation in _recording.Evaluations)
         {
             var report = Evaluate(evaluation);
-            reports.Add(report);
+            yield return report;
             StartFetches(_sampler.GetDueSamples(report.State).Select(due => due.Endpoint));
             if (_now - scrapedAt >= scrapeInterval)
             {
@@ -72,8 +82,6 @@ internal sealed class InputReplay : TimeProvider
                 StartFetches(report.State.Probes.Endpoints);
             }
         }
-
-        return [.. reports.SkipWhile(report => !report.State.Probes.IsFirstRoundComplete)];
     }
 
     /// <summary>Returns the result of a recorded <c>check</c>, which samples the members' metrics throughout and has no memory.</summary>
@@ -128,7 +136,13 @@ internal sealed class InputReplay : TimeProvider
 
     private EndpointSnapshot Restore(EndpointSnapshot endpoint)
     {
-        _cluster.MemberMetrics.Register(endpoint.Address.Label);
+        if (_startedEndpoints.Add(endpoint.Address.Label))
+        {
+            _cluster.MemberMetrics.Register(endpoint.Address.Label);
+            var started = new ProbeEvent.ProbingStarted([.. endpoint.AllOperations.Select(o => o.Operation)], endpoint.Address);
+            Observer?.OnProbeEvent(endpoint.Address, started);
+        }
+
         return endpoint with
         {
             Operations = [.. endpoint.Operations.Select(operation => Restore(endpoint, operation))],
@@ -148,6 +162,7 @@ internal sealed class InputReplay : TimeProvider
             history.Add(result);
             _evaluator.History.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
             History.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
+            Observer?.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
         }
 
         return operation with

@@ -10,6 +10,8 @@ namespace EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
 /// <param name="Series">For each series, the change at each fetch, or null if the response lacked it. Changes compress well.</param>
 internal sealed partial record RecordedMetrics(IReadOnlyList<MetricsFetch> Fetches, IReadOnlyDictionary<string, decimal?[]> Series)
 {
+    private readonly Lazy<string[]> _responses = new(() => FormatResponses(Fetches.Count, Series));
+
     public static RecordedMetrics Create(IReadOnlyList<(MetricsFetch Fetch, Dictionary<string, decimal> Values)> responses) => new(
         [.. responses.Select(response => response.Fetch)],
         responses.SelectMany(response => response.Values.Keys).Distinct().ToDictionary(name => name, name =>
@@ -33,14 +35,17 @@ internal sealed partial record RecordedMetrics(IReadOnlyList<MetricsFetch> Fetch
                 Math.Round((decimal)double.Parse(match.Groups["value"].ValueSpan, CultureInfo.InvariantCulture), 5))
             : null;
 
+    /// <summary>Returns the body of a fetch, in the text format.</summary>
+    public string GetResponse(int index) => _responses.Value[index];
+
     /// <summary>Returns the sample that the exporter would have made of a successful fetch.</summary>
     public MemberMetricsSample? GetSample(int index)
     {
         var (parser, fetch) = (new MemberMetricsParser(), Fetches[index]);
-        foreach (var (name, changes) in Series.Where(series => series.Value[index] is not null))
+        ReadOnlySpan<byte> response = Encoding.UTF8.GetBytes(GetResponse(index));
+        foreach (var line in response.Split((byte)'\n'))
         {
-            var value = changes.Take(index + 1).Sum();
-            parser.AddLine(Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{name} {value}")));
+            parser.AddLine(response[line]);
         }
 
         return parser.Build(fetch.RequestedAt) is { } sample
@@ -52,6 +57,25 @@ internal sealed partial record RecordedMetrics(IReadOnlyList<MetricsFetch> Fetch
                 Uptime = fetch.Uptime,
             }
             : null;
+    }
+
+    private static string[] FormatResponses(int count, IReadOnlyDictionary<string, decimal?[]> series)
+    {
+        StringBuilder[] responses = [.. Enumerable.Range(0, count).Select(_ => new StringBuilder())];
+        foreach (var (name, changes) in series)
+        {
+            var value = 0m;
+            for (var i = 0; i < count; i++)
+            {
+                if (changes[i] is { } change)
+                {
+                    value += change;
+                    responses[i].Append(CultureInfo.InvariantCulture, $"{name} {value}\n");
+                }
+            }
+        }
+
+        return Array.ConvertAll(responses, response => response.ToString());
     }
 
     [GeneratedRegex("""
