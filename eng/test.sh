@@ -1,24 +1,25 @@
 #!/usr/bin/env bash
-# Fetches the test tools, builds, and runs the unit tests, a sample of the rule tests and the quick integration tests on etcd 3.5.
+# Fetches the test tools, builds, and runs the unit tests and the integration tests with the trait Run=quick, on etcd 3.5.
 # It lists the tests that it skips because a tool or a permission is missing. With CI=true, a skipped test fails the run.
 # The last line of output is 'N passed, N failed[, N skipped]'.
-#   ./eng/test.sh --all [RELEASE...]    run the analyzers, more randomized cases, all rule and integration tests (against the native binary)
-#                                       and one fault-injection trial, and repeat the release-dependent tests on each etcd RELEASE
+#   ./eng/test.sh FILTER                run the tests that this filter of 'dotnet test' selects, such as part of a name or Run=each-release
+#   ./eng/test.sh --all [RELEASE...]    run the analyzers, all tests that docs/testing.md does not leave to the release (against the native
+#                                       binary) and one fault-injection trial, and repeat the release-dependent tests on each etcd RELEASE
 #                                       (only the quick ones, except on the last RELEASE)
-#   ./eng/test.sh --release RELEASE     run only the release-dependent integration tests, on that etcd release
 # Results go to artifacts/test-results. If a pinned Debian package is unavailable, the suite's current signed version is used, with a
 # warning. DEBIAN_MIRROR selects another mirror.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 require_linux
 
-usage="usage: $0 [--all [RELEASE...] | --release RELEASE]"
+usage="usage: $0 [FILTER | --all [RELEASE...]]"
+releases=()
 case ${1:-}:$# in
   :0) mode=quick ;;
-  --all:* | --release:2) mode=${1#--} && shift ;;
+  --all:*) mode=all releases=("${@:2}") ;;
+  [!-]*:1) mode=filter ;;
   *) die "$usage" ;;
 esac
-releases=("$@")
 for release in "${releases[@]}"; do
   [[ $release =~ ^[0-9]+\.[0-9]+$ ]] || die "'$release' is not an etcd release such as 3.6; $usage"
 done
@@ -47,15 +48,12 @@ trap stop_jobs EXIT
 step "building"
 export DOTNET_TieredPGO=0 # The compiler and the tests exit before profile-guided optimization pays off.
 export DOTNET_EnableDiagnostics=0 # Each exporter that a test kills would leave three sockets and pipes in /tmp.
-tools=("${releases[@]}")
-case $mode in
-  quick) build=(tests/quick.slnf -p:RunAnalyzers=false) ;;
-  release) build=("tests/$integration" -p:RunAnalyzers=false) ;;
-  all)
-    build=(EtcdProbeExporter.sln) tools=(--all "${releases[@]}")
-    export TEST_ALL=true
-    ;;
-esac
+build=(tests/quick.slnf -p:RunAnalyzers=false)
+tools=(${ETCD_TEST_RELEASE:+"$ETCD_TEST_RELEASE"})
+if [ "$mode" = all ]; then
+  build=(EtcdProbeExporter.sln)
+  tools=(--all "${releases[@]}")
+fi
 dotnet build "${build[@]}" -c Release -v quiet -nodeReuse:false &
 build_pid=$!
 "$root/eng/tools/install-test-tools.sh" "${tools[@]}" # Runs in the foreground because sudo may prompt for a password.
@@ -68,71 +66,54 @@ run() {
   shift 3
   step "testing $name"
   touch "$results/$name.started"
-  nice -n "${niceness:-0}" dotnet test "tests/$project/bin/Release/net11.0/$project.dll" --filter "$filter" --results-directory "$results" \
-    --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=${verbosity:-normal}" \
-    --blame-hang-timeout "${hang_timeout:-5m}" --blame-hang-dump-type none "$@"
+  with_progress "testing $name" dotnet test "tests/$project/bin/Release/net11.0/$project.dll" --filter "$filter" \
+    --results-directory "$results" --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" \
+    --blame-hang-timeout "${hang_timeout:-5m}" --blame-hang-dump-type none "$@" || failed=1
 }
-# The unit tests simulate tens of thousands of cluster histories. Without these GC settings, collection takes as long as the tests.
-run_unit() { DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000 verbosity=minimal run "$1" "$unit" "$2"; }
-# start_cpu_bound_tests FILTER NICENESS: most tests wait in real time, so the CPU-bound ones run meanwhile at a lower priority.
-start_cpu_bound_tests() {
-  (
-    niceness=$2 hang_timeout=30m code=0
-    run_unit unit-cpu Bound=cpu || code=1
-    run integration-cpu "$integration" "Bound=cpu&$1" -- xUnit.MaxParallelThreads=2 || code=1
-    exit $code
-  ) >"$results/cpu-bound.log" 2>&1 &
-  cpu_bound_pid=$!
-}
-finish_cpu_bound_tests() {
-  step "waiting for the CPU-bound tests"
-  with_progress "running the CPU-bound tests" wait "$cpu_bound_pid" || failed=1
-  cat "$results/cpu-bound.log"
-}
-run_releases() {
-  local filter
-  for release in "${releases[@]}"; do
-    # Only the last release gets all tests, so that CI ends in about an hour on a slow machine. The release script runs the others.
-    filter='EachRelease=yes&Run=quick'
-    if [ "$release" = "${releases[-1]}" ]; then filter=EachRelease=yes; fi
-    ETCD_TEST_RELEASE=$release run "etcd-$release" "$integration" "$filter" || failed=1
-  done
-}
+run_unit() { run unit "$unit" "$1"; }
+
+# These namespaces need no etcd, and their tools use every CPU. They run before the live tests, whose members they would slow down.
+offline="$integration.Rules.|$integration.Deploy.|$integration.Grafana."
+live="FullyQualifiedName!~${offline//|/\&FullyQualifiedName!~}"
+run_offline() { hang_timeout=30m run offline "$integration" "($offline)&($1)" -- xUnit.MaxParallelThreads="$(nproc)"; }
 
 # Tiered recompilation costs a third of the CPU time of an exporter that runs for only a few seconds. The native binary has no JIT.
-without_recompilation() { DOTNET_TC_CallCountThreshold=0x2000 "$@"; }
+run_live() { DOTNET_TC_CallCountThreshold=0x2000 run "$1" "$integration" "$live&($2)"; }
 
 trial_log=$results/fault-injection.log
 summary='0 0 0'
 case $mode in
   quick)
     # Publishing the native binary would take too long, so these tests use the regular build.
-    with_progress "running the unit tests" run_unit unit 'Bound!=cpu&Run!=all' || failed=1
-    # At the lowest priority, the CPU-bound tests would barely run on a machine that has other work.
-    start_cpu_bound_tests Run=quick 10
-    with_progress "running the integration tests" \
-      without_recompilation run integration "$integration" 'Run=quick&Bound!=cpu' || failed=1
-    finish_cpu_bound_tests
-    step "this run sampled the rule tests, the paging scorecard, the randomized cases and the integration tests"
-    log_step "'./eng/test.sh --all' runs more of those, and adds the analyzers, the native binary and fault injection"
+    run_unit "$unit"
+    run_offline Run=quick
+    run_live live Run=quick
+    log_step "'./eng/test.sh --all' runs the other integration tests, the analyzers and the native binary"
     ;;
-  release) without_recompilation run_releases ;;
+  filter)
+    run_unit "$1"
+    run_offline "$1"
+    run_live live "$1"
+    ;;
   all)
     publish_dir=$root/artifacts/program
     rm -rf "$publish_dir"
-    RunAnalyzers=false nice -n 19 "$root/eng/publish.sh" "$publish_dir" & # The build already ran the analyzers.
+    RunAnalyzers=false "$root/eng/publish.sh" "$publish_dir" & # The build already ran the analyzers.
     publish_pid=$!
-    with_progress "running the unit tests" run_unit unit 'Bound!=cpu' || failed=1
+    run_unit "$unit"
     if with_progress "publishing the native binary" wait "$publish_pid"; then
       export EXPORTER_PROGRAM=$publish_dir/etcd-probe-exporter
     else
       echo "publishing the native binary failed; testing the regular build instead" >&2
       failed=1
     fi
-    start_cpu_bound_tests 'Run!=manual' 19
-    run integration "$integration" 'Run!=manual&Bound!=cpu&Bound!=machine' || failed=1
-    run_releases
-    run integration-exclusive "$integration" 'Run!=manual&Bound=machine' || failed=1
+    run_offline 'Run!=release'
+    run_live live 'Run!=release&Run!=measure'
+    for release in "${releases[@]}"; do
+      filter='Run=each-release&Run=quick' # eng/release/verify.sh runs the others.
+      if [ "$release" = "${releases[-1]}" ]; then filter=Run=each-release; fi
+      ETCD_TEST_RELEASE=$release run_live "etcd-$release" "$filter"
+    done
 
     # One trial with a repeatable result shows that the runner works. Trials with several faults measure accuracy, and can miss by chance
     # (docs/accuracy.md). An inconclusive trial (such as a cluster that did not start) fails the run.
@@ -140,7 +121,6 @@ case $mode in
     FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --trials 1 --seed 1 --faults 'NOSPACE alarm disarmed' \
       | tee "$trial_log" || failed=1
     summary=$(sed -nE 's/^([0-9]+) trials correct, ([0-9]+) misclassified, ([0-9]+) inconclusive$/\1 \2 \3/p' "$trial_log")
-    finish_cpu_bound_tests
     ;;
 esac
 read -r passed failure_count skipped <<<"${summary:-0 1 0}"
@@ -182,7 +162,7 @@ step "summary"
 for started in "$results"/*.started; do
   name=$(basename "$started" .started)
   file=$results/$name.trx
-  if [ ! -f "$file" ] || [ "$(counter "$file" total)" = 0 ]; then
+  if [ ! -f "$file" ] || { [ "$mode" != filter ] && [ "$(counter "$file" total)" = 0 ]; }; then
     echo "  $name: no test results"
     failed=1
     continue

@@ -50,17 +50,19 @@ jobs:
           global-json-file: global.json
       - run: dotnet build EtcdProbeExporter.sln -c Release
 
-  # Only this job runs the rule tests with the whole rule files.
+  # Elsewhere, the etcd 3.5 job includes these tests.
   rules:
+    if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: ./eng/tools/fetch-tools.sh prometheus
-      - run: ./eng/checks/test-rules.sh
-      - run: ./eng/checks/test-rules.sh promtool rules/tests/minimal
+      - uses: actions/setup-dotnet@v6
+        with:
+          global-json-file: global.json
+      - run: ./eng/test.sh 'Rule_tests_pass|ProbeToPageTests'
 
   # Elsewhere, the etcd 3.5 job includes these tests.
   # The job compares the files itself, because a required check stays pending if a "paths" filter skips its workflow.
@@ -82,7 +84,9 @@ jobs:
         with:
           global-json-file: global.json
       - if: steps.diff.outputs.changed == 'true'
-        run: sudo --preserve-env env "PATH=$PATH" HOME=/root ./eng/checks/test-runbooks.sh
+        run: |
+          sudo --preserve-env env "PATH=$PATH" HOME=/root ./eng/tools/install-test-tools.sh --all
+          sudo --preserve-env env "PATH=$PATH" HOME=/root ./eng/test.sh IntegrationTests.Runbooks.
 
   etcd:
     name: etcd ${{ matrix.release }}
@@ -93,10 +97,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { release: "3.4", arguments: --release 3.4 }
+          - { release: "3.4", arguments: Run=each-release }
           - { release: "3.5", arguments: --all }
-          - { release: "3.6", arguments: --release 3.6 }
-          - { release: "3.7", arguments: --release 3.7 }
+          - { release: "3.6", arguments: Run=each-release }
+          - { release: "3.7", arguments: Run=each-release }
     steps:
       - uses: actions/checkout@v7
         with:
@@ -105,7 +109,8 @@ jobs:
       - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
-      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root ./eng/test.sh ${{ matrix.arguments }}
+      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root ./eng/tools/install-test-tools.sh --all
+      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root ETCD_TEST_RELEASE=${{ matrix.release }} ./eng/test.sh ${{ matrix.arguments }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

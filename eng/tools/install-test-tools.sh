@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Obtains the tools of the quick test run on Debian or Ubuntu, without root. The tools that eng/tools/tools.txt pins and the distribution's
 # missing ones all go into artifacts/. Only the full run installs anything on the system: git, faketime and a C compiler.
-#   ./eng/tools/install-test-tools.sh --all             also obtain the tools of the full run; TEST_ALL=true has the same effect
+#   ./eng/tools/install-test-tools.sh --all             also obtain the tools of the full run
 #   ./eng/tools/install-test-tools.sh ... RELEASE...    also obtain these etcd releases, such as 3.7, unless ETCD_RELEASES provides them
 # If a tool cannot be obtained, its tests are skipped. With CI=true, or for a named RELEASE, that is an error.
 set -euo pipefail
@@ -27,7 +27,7 @@ installed=()
 required=()
 optional=(etcd-3.5 prometheus promtool-new helm kubectl)
 
-all=${TEST_ALL:-}
+all=false
 for argument; do
   case $argument in
     --all) all=true ;;

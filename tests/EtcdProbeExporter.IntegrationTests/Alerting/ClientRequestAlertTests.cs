@@ -23,7 +23,7 @@ public sealed class ClientRequestAlertTests : IDisposable
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("client-request-rules-");
 
     [EtcdFact("prometheus")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Refused_logins_open_the_ticket_and_routine_errors_do_not_count()
     {
         await using var etcd = await EtcdCluster.StartAsync(1, ["--bcrypt-cost", "4"]);

@@ -14,7 +14,7 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
 
     [AlertingFact("strace")]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Slow_disk_pages_for_slow_fsyncs_and_commits()
     {
         // Fsyncs queue up, and the accelerated rules turn one minute into three seconds. A long timeout keeps the slow disk from being

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// Runs Debian's Patroni and PostgreSQL, which take about four minutes. To obtain them, run
 /// <c>./eng/tools/unpack-packages.sh patroni:patroni python3-etcd:patroni postgresql:pg_ctlcluster</c>.
 /// </summary>
-[Trait("Run", "manual")]
+[Trait("Run", "release")]
 public sealed class PatroniTests(ITestOutputHelper output) : IDisposable
 {
     private static readonly string[] AsRoot = ["--user", "root:root"];

@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// which keeps that member out of the diagnosis, and Alertmanager does not send a changed diagnosis again.
 /// </summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class SlowDiskNotificationTests(ITestOutputHelper output)
 {
     [AlertingFact("strace")]

@@ -11,7 +11,7 @@ public sealed class CheckTests
     /// <summary>A busy machine can cause warnings. <see cref="HealthyCheckTests"/> runs alone and allows none.</summary>
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Cluster_without_faults_has_matching_hashes_and_no_critical_finding()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -11,7 +11,7 @@ public sealed class DbUsageTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Figures_match_the_writes_in_a_snapshot_and_in_the_database_file()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
@@ -49,7 +49,7 @@ public sealed class DbUsageTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Snapshot_is_read_after_each_procedure_of_the_runbooks()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
@@ -82,7 +82,7 @@ public sealed class DbUsageTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Partly_empty_pages_count_toward_the_space_that_a_defragmentation_frees()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);

@@ -6,11 +6,10 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 
 /// <summary>Tests that the check subcommand finds no problems in a healthy cluster.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class HealthyCheckTests
 {
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Healthy_cluster_exits_with_0_and_reports_no_problems()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -93,7 +93,7 @@ public sealed class MaintenanceTests : IDisposable
     }
 
     [RootFact("ip", "nft")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Rolling_restart_keeps_the_leader_running_if_the_followers_cannot_reach_each_other()
     {
         await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);

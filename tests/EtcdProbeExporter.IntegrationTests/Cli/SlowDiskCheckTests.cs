@@ -9,11 +9,10 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 /// load of other tests can delay the responses of all members at once.
 /// </summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class SlowDiskCheckTests
 {
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Slow_fsyncs_fail_the_check_and_are_the_cause_of_the_slow_puts()
     {
         await using var etcd = await EtcdCluster.StartAsync();

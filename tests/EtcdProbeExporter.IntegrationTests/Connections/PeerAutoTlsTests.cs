@@ -7,7 +7,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Connections;
 
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class PeerAutoTlsTests
 {
     [EtcdFact]

@@ -16,7 +16,7 @@ public sealed class RejectedLoginTests : IDisposable
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("jwt-keys-");
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Member_that_rejects_logins_counts_toward_quorum_until_the_quorum_is_lost()
     {
         await using var etcd = await StartAsync();

@@ -9,7 +9,7 @@ public sealed class SecuredClusterTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Valid_client_certificate_makes_the_endpoint_healthy_over_TLS()
     {
         using var authority = new TestCertificates();
@@ -34,7 +34,7 @@ public sealed class SecuredClusterTests
     /// The members require peer certificates from a separate CA. They do not trust the exporter, and the exporter does not trust them.
     /// </summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Peer_certificate_expiry_is_reported_although_the_peer_port_rejects_the_exporter()
     {
         using var peerAuthority = new TestCertificates();
@@ -70,7 +70,7 @@ public sealed class SecuredClusterTests
     [InlineData("expired")]
     [InlineData("untrusted server")]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task TLS_rejection_fails_with_reason_tls(string fault)
     {
         using var authority = new TestCertificates();
@@ -99,7 +99,7 @@ public sealed class SecuredClusterTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Plaintext_connection_to_a_TLS_port_fails()
     {
         using var authority = new TestCertificates();
@@ -116,7 +116,7 @@ public sealed class SecuredClusterTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task User_with_a_role_on_the_key_prefix_works_across_a_member_restart()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -180,7 +180,7 @@ public sealed class SecuredClusterTests
     [InlineData("", "unauthenticated")]
     [InlineData("prober:wrong", "unauthenticated")]
     [InlineData("norole:secret", "permission_denied")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Missing_write_permission_marks_the_endpoint_unauthorized(string user, string reason)
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
@@ -196,7 +196,7 @@ public sealed class SecuredClusterTests
 
     /// <summary>Authentication goes through raft, so it hangs without quorum even though the member is running.</summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Member_without_quorum_is_no_leader_even_when_authentication_hangs()
     {
         await using var etcd = await EtcdCluster.StartAsync(testsElections: true);

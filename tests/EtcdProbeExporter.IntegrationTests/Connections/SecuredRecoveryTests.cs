@@ -15,7 +15,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     [InlineData("simple")]
     [InlineData("jwt")]
     [InlineData("certificate")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public Task Exporter_recovers_after_a_restore(string auth) => AssertRestoreAsync(auth, release: null, revisionBump: 0);
 
     [ToolTheory(EtcdRelease.RootOnlyStatus)]
@@ -26,7 +26,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
         AssertRestoreAsync(auth, EtcdRelease.RootOnlyStatus, revisionBump);
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Restore_without_the_user_is_reported_as_a_rejected_user_and_not_as_an_outage()
     {
         var (etcd, root, _) = await StartAsync("simple", release: null);
@@ -53,7 +53,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
 
     /// <summary>Authentication hangs on both members, so only the existing token can tell them apart.</summary>
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Hung_WAL_and_frozen_member_keep_their_states_while_reconnects_are_attempted()
     {
         var (etcd, _, prober) = await StartAsync("simple", release: null);

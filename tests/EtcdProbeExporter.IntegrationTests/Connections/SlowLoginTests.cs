@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.IntegrationTests.Connections;
 /// A login times out both on a busy member and on a hung one. Only the hung member may be reported as blocked. What one <c>check</c> sees
 /// of a busy member varies, so CheckReplayTests covers that.
 /// </summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class SlowLoginTests
 {
     private static readonly string[] Login = ["--user", "root:secret"];

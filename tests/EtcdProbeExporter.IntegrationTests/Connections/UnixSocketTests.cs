@@ -9,7 +9,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Connections;
 
 /// <summary>Probes a real member that serves clients only on a Unix socket.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class UnixSocketTests : IDisposable
 {
     // etcd 3.4 requires the form host:port and creates the file in its working directory. The host is also the TLS server name.

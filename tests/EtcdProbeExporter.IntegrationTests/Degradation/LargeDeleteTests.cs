@@ -7,7 +7,6 @@ namespace EtcdProbeExporter.IntegrationTests.Degradation;
 
 /// <summary>Tests a single request that takes every member seconds to apply, such as a delete of a million keys.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class LargeDeleteTests
 {
     [EtcdFact]

@@ -8,7 +8,6 @@ namespace EtcdProbeExporter.IntegrationTests.Degradation;
 
 /// <summary>Tests that a heavily loaded cluster is at worst reported as slow, and that its states do not flap.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class LoadTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan LoadDuration = TimeSpan.FromSeconds(30);

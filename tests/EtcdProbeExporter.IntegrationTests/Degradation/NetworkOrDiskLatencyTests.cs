@@ -26,7 +26,7 @@ public sealed class NetworkOrDiskLatencyTests
     }
 
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Slow_backend_that_delays_serializable_reads_is_not_misclassified_as_network_latency()
     {
         await using var etcd = await EtcdCluster.StartAsync();

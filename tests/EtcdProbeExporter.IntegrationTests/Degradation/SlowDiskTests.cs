@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.IntegrationTests.Degradation;
 /// <summary>
 /// Tests disks that are slow but not hung. The delay must show in the latency metrics and must not be reported as split brain.
 /// </summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class SlowDiskTests
 {
     [EtcdTheory("strace")]

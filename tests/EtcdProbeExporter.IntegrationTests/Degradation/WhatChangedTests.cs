@@ -13,7 +13,7 @@ public sealed class WhatChangedTests
 {
     /// <summary>etcd creates many series only when the event first happens.</summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Leader_reports_the_series_of_every_signal()
     {
         await using var etcd = await EtcdCluster.StartAsync();

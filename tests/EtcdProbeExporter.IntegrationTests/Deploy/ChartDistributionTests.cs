@@ -6,8 +6,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the defaults that depend on etcd.distribution, and that explicit values take precedence over them.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartDistributionTests
 {
     private const string Rke2 = "etcd: { distribution: rke2 }\n";

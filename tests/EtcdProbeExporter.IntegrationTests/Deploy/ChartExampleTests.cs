@@ -7,8 +7,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the example values files of the Kubernetes guide. The chart of kube-prometheus-stack is not rendered.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartExampleTests
 {
     private static readonly string Page = Read("docs/kubernetes.md");

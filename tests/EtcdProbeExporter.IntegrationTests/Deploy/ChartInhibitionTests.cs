@@ -5,8 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the inhibition rules after the Prometheus Operator has restricted them to the AlertmanagerConfig's namespace.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartInhibitionTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

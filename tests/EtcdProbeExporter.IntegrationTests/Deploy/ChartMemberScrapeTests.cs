@@ -4,8 +4,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks how the chart scrapes etcd's own metrics on a cluster without the ScrapeConfig CRD.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartMemberScrapeTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

@@ -3,8 +3,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the names of the chart's resources, and its use as a subchart.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartNameTests
 {
     private const string LongName = "etcd-monitoring-for-the-production-cluster";

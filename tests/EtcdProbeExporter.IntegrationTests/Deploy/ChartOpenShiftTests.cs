@@ -5,8 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the rendered chart against OpenShift's restrictions that the API server in the integration tests lacks.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartOpenShiftTests
 {
     private const string OpenShift = "etcd: { distribution: openshift }\n";

@@ -5,8 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the values that change the exporter's pod: certificates, users, volumes and TLS for its own port.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartPodTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

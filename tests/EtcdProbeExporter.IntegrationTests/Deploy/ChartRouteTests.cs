@@ -6,8 +6,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the routes and receivers that the chart installs for <c>alertmanagerConfig.receivers</c>.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartRouteTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

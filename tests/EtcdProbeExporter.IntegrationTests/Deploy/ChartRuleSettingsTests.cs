@@ -9,8 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Deploy;
 /// <summary>
 /// The chart applies rule settings in its own templates, so its output is compared with that of the <c>rules</c> subcommand.
 /// </summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartRuleSettingsTests
 {
     /// <summary>Turns off the two defaults in which the chart differs from the subcommand.</summary>

@@ -6,8 +6,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the StatefulSet that the chart creates for more than one shard.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartShardTests
 {
     private const string Clusters = "config: { clusters: [{ name: a, endpoints: a:1 }, { name: b, endpoints: b:1 }] }\n";

@@ -3,8 +3,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>A mistake in the values must fail <c>helm install</c>, instead of being ignored or crashing the next pod that starts.</summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ChartValidationTests
 {
     private const string Deployment = "etcd: { endpoints: [a:2379] }\n";

@@ -3,9 +3,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
-[Collection(ManifestTests.Name)]
 [Trait("Run", "quick")]
-[Trait("Bound", "cpu")]
 public sealed class GeneratedManifestTests
 {
     [HelmFact]

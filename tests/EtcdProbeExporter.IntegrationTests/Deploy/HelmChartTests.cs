@@ -7,9 +7,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks that the Helm chart produces the same objects as <c>kubectl apply -k</c> and that its other values work.</summary>
-[Collection(ManifestTests.Name)]
 [Trait("Run", "quick")]
-[Trait("Bound", "cpu")]
 public sealed class HelmChartTests
 {
     private const string Endpoints = "etcd.endpoints={https://10.90.4.97:2379,https://10.90.4.98:2379,https://10.90.4.99:2379}";

@@ -1,7 +1,5 @@
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class ManifestSchemaTests
 {
     [Theory]

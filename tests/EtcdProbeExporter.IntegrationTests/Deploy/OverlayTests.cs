@@ -6,8 +6,6 @@ namespace EtcdProbeExporter.IntegrationTests.Deploy;
 /// <summary>
 /// Catches silent errors in the overlays. Kubernetes accepts objects with dangling references, and Prometheus then scrapes nothing.
 /// </summary>
-[Collection(ManifestTests.Name)]
-[Trait("Bound", "cpu")]
 public sealed class OverlayTests
 {
     [Fact]

@@ -6,9 +6,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the flags, configuration and privileges with which each overlay starts the exporter.</summary>
-[Collection(ManifestTests.Name)]
 [Trait("Run", "quick")]
-[Trait("Bound", "cpu")]
 public sealed class PodTests
 {
     [KubectlFact]

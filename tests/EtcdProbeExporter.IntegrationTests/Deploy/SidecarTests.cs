@@ -4,9 +4,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks that the sidecar does not change how the kubelet and users interact with the etcd container.</summary>
-[Collection(ManifestTests.Name)]
 [Trait("Run", "quick")]
-[Trait("Bound", "cpu")]
 public sealed class SidecarTests
 {
     /// <summary>

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
 public sealed class ExpiredPeerCertificateTests
 {
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Members_restarted_with_expired_peer_certificates_are_fixed_by_renewal()
     {
         using var authority = new TestCertificates();

@@ -5,7 +5,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
 
 /// <summary>Tests that the first step for a member with a hung disk is stable, both before and after the member is stopped.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class HungDiskStepTests
 {
     [EtcdFact("strace")]

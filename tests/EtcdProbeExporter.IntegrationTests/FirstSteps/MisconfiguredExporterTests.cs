@@ -16,7 +16,7 @@ public sealed class MisconfiguredExporterTests
     [EtcdTheory]
     [InlineData("check")]
     [InlineData("runbook")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Suggested_command_grants_the_denied_permission(string source)
     {
         const string Prefix = "-it's  a $prefix; `id`/", User = "pat roni";
@@ -57,7 +57,7 @@ public sealed class MisconfiguredExporterTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Suggested_command_creates_the_user_of_a_client_certificate()
     {
         using var authority = new TestCertificates();
@@ -77,7 +77,7 @@ public sealed class MisconfiguredExporterTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Wrong_user_scheme_or_port_is_the_exporters_problem()
     {
         var metrics = $"http://127.0.0.1:{Ports.Next()}";
@@ -91,7 +91,7 @@ public sealed class MisconfiguredExporterTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Wrong_TLS_settings_are_the_exporters_problem()
     {
         using var authority = new TestCertificates();
@@ -108,7 +108,7 @@ public sealed class MisconfiguredExporterTests
 
     /// <summary>An update of a Secret replaces the CA, server and client files together.</summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Page_after_a_CA_renewal_carries_the_step_that_names_the_runbook()
     {
         using var authority = new TestCertificates();

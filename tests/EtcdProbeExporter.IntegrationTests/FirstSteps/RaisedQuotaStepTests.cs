@@ -6,7 +6,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
 
 /// <summary>Tests the first step for a NOSPACE alarm that needs no data to be deleted.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class RaisedQuotaStepTests
 {
     [EtcdFact]

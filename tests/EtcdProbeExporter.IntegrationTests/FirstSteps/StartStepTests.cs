@@ -28,7 +28,7 @@ public sealed class StartStepTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Finding_for_the_only_copy_next_to_an_emptied_majority_says_that_it_has_no_client_URL()
     {
         await using var etcd = await StartWithKeyAsync();

@@ -11,7 +11,7 @@ public sealed class StepSequenceTests
 {
     /// <summary>Members are sampled at different times, so for up to one interval only some show the alarm as disarmed.</summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Disarming_a_NoSpace_alarm_blames_no_member()
     {
         await using var etcd = await EtcdCluster.StartAsync();

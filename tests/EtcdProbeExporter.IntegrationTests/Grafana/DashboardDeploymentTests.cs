@@ -4,7 +4,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Grafana;
 
 /// <summary>Evaluates the dashboard queries with promtool, for different numbers and placements of exporters.</summary>
-[Trait("Bound", "cpu")]
 public sealed class DashboardDeploymentTests
 {
     private const string Job = "exporters";

@@ -12,7 +12,6 @@ namespace EtcdProbeExporter.IntegrationTests.Grafana;
 /// Replays recorded faults through the dashboards. Each fault lasts from 2m to 3m30s, which is between two points of the longer time
 /// ranges. Every check runs with one exporter, and with one exporter for each member.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class DashboardReplayTests
 {
     private const string DuringFault = "3m20s";

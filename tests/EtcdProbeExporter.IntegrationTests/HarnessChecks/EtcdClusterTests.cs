@@ -12,7 +12,7 @@ public sealed class EtcdClusterTests
     private static readonly string[] PutCommand = ["put", "k", "v"];
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Cluster_runs_the_release_under_test_and_cleans_up_on_dispose()
     {
         var etcd = await EtcdCluster.StartAsync();

@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Kubernetes;
 
 /// <summary>Follows a hung disk on a kubeadm control plane from the kubelet's failed renewals to the page.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class KubernetesIncidentTests(ITestOutputHelper output)
 {
     /// <summary>The probes run at their default rate. With faster rules, alerts could fire in an order that production cannot.</summary>

@@ -10,10 +10,10 @@ namespace EtcdProbeExporter.IntegrationTests.Kubernetes;
 
 /// <summary>
 /// Produces the figures in docs/performance.md. To run:
-/// <c>MEASURE=1 dotnet test tests/EtcdProbeExporter.IntegrationTests --filter Run=manual --logger "console;verbosity=detailed"</c>
+/// <c>MEASURE=1 dotnet test tests/EtcdProbeExporter.IntegrationTests --filter Run=measure --logger "console;verbosity=detailed"</c>
 /// </summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Run", "manual")]
+[Trait("Run", "measure")]
 public sealed class KubernetesMeasurements(ITestOutputHelper output)
 {
     private static readonly TimeSpan SlowFsync = TimeSpan.FromSeconds(1.2);

@@ -12,7 +12,7 @@ public sealed class DiscoveryTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Discovered_members_are_probed_and_series_of_a_removed_member_are_dropped()
     {
         await using var etcd = await EtcdCluster.StartAsync();

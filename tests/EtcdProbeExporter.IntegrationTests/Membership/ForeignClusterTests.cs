@@ -78,7 +78,7 @@ public sealed class ForeignClusterTests
 
     /// <summary>Only m0 still has the data. The step names it only if it responds before the others.</summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Check_and_a_new_exporter_stop_all_writers_if_the_majority_has_lost_its_data()
     {
         string[] stopAllWriters = ["look  split_brain", ProtectSurvivor];

@@ -12,7 +12,7 @@ public sealed class LearnerTests
     [EtcdTheory]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Learner_gets_only_requests_that_it_serves_and_every_probe_after_its_promotion(bool usesPassword)
     {
         await using var etcd = await EtcdCluster.StartAsync(1, ["--bcrypt-cost", "4"]);

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.IntegrationTests.Membership;
 public sealed class MembershipTests
 {
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Adding_promoting_and_removing_a_learner_causes_no_false_reports()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -55,7 +55,7 @@ public sealed class MembershipTests
 
     /// <summary>One of three members is killed and then replaced.</summary>
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Replacing_a_killed_member_is_a_single_incident()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -31,7 +31,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
 
     [EtcdTheory]
     [MemberData(nameof(RestoreCases))]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Restore_from_a_snapshot_is_reported_without_consistency_violations(int members, bool bumpRevision, string interval)
     {
         await using var etcd = await EtcdCluster.StartAsync(members, testsElections: true);

@@ -5,7 +5,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Membership;
 
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class UnjoinedMemberTests
 {
     [EtcdFact]

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.IntegrationTests.Outages;
 public sealed class AlarmTests
 {
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     [Trait("Run", "quick")]
     public async Task Full_database_is_reported_as_no_space_until_defragmented_and_disarmed()
     {
@@ -92,7 +92,7 @@ public sealed class AlarmTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Corrupt_alarm_is_reported_with_its_member_until_disarmed()
     {
         await using var etcd = await EtcdCluster.StartAsync();

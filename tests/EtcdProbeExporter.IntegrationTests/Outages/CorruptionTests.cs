@@ -6,7 +6,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Outages;
 
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class CorruptionTests
 {
     [EtcdFact]

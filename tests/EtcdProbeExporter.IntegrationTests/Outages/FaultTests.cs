@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.IntegrationTests.Outages;
 /// Injects faults into real members and checks what the exporter reports before, during and after each one. The exporter must recover
 /// without a restart and without dropping a series. OutageReplayTests checks what must not happen meanwhile, on a fake clock.
 /// </summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class FaultTests
 {
     [EtcdFact]

@@ -23,7 +23,7 @@ public sealed class FrozenMemberTests
     }
 
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Stalled_WAL_is_never_classified_as_unresponsive()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -9,7 +9,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Outages;
 
 /// <summary>Tests network partitions between members while clients can still reach every member.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class PartitionTests
 {
     [RootFact("ip", "nft")]

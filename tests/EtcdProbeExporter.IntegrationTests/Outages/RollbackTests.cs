@@ -35,7 +35,7 @@ public sealed class RollbackTests(ITestOutputHelper output)
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Member_that_returns_empty_is_reported_as_a_rollback_only()
     {
         await using var etcd = await StartWithDataAsync(members: 1);
@@ -64,7 +64,7 @@ public sealed class RollbackTests(ITestOutputHelper output)
     [EtcdTheory]
     [InlineData(1)]
     [InlineData(3)]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Cluster_that_returns_empty_with_a_new_ID_is_one_rollback(int members)
     {
         await using var etcd = await StartWithDataAsync(members);
@@ -77,7 +77,7 @@ public sealed class RollbackTests(ITestOutputHelper output)
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Restore_of_a_small_old_snapshot_with_a_new_token_is_no_rollback()
     {
         await using var etcd = await EtcdCluster.StartAsync(testsElections: true);

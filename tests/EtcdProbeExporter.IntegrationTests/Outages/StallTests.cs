@@ -26,7 +26,7 @@ public sealed class StallTests
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Member_with_stalled_WAL_does_not_count_toward_quorum(bool isLeader) => await AssertStallAsync(
         isLeader, m => m.DelayWalFsyncAsync(StallDuration), ["write_stalled"], "log", tolerance: 0,
         "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
@@ -35,7 +35,7 @@ public sealed class StallTests
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Member_with_stalled_backend_still_counts_toward_quorum(bool isLeader) => await AssertStallAsync(
         isLeader, m => m.DelayBackendFsyncAsync(StallDuration), ["write_stalled"], "database", tolerance: 1,
         "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
@@ -44,7 +44,7 @@ public sealed class StallTests
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Defragmentation_is_identified_and_reported_as_a_warning(bool isLeader)
     {
         Task? defragmentation = null;
@@ -67,7 +67,7 @@ public sealed class StallTests
     }
 
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Stall_location_stays_backend_when_member_metrics_are_unavailable()
     {
         await using var etcd = await EtcdCluster.StartAsync();

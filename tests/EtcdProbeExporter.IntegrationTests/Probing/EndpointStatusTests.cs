@@ -13,7 +13,7 @@ public sealed class EndpointStatusTests
     /// <summary>Compares the exporter's output with that of <c>etcdctl endpoint status</c>.</summary>
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Metrics_status_API_and_check_match_etcdctl_endpoint_status()
     {
         await using var etcd = await EtcdCluster.StartAsync();

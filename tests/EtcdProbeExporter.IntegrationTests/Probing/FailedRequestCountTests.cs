@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.IntegrationTests.Probing;
 public sealed class FailedRequestCountTests
 {
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Etcd_counts_no_failed_request_on_a_healthy_cluster_or_with_slow_fsyncs()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -10,7 +10,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Breaks the JSON gateway of real members in each known way, while gRPC keeps working.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class JsonGatewayTests
 {
     private const string Ticket = "warning EtcdJsonGatewayFailing: ";

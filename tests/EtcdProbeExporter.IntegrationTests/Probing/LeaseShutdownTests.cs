@@ -7,11 +7,10 @@ namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Runs alone, because the exporter waits at most one second for its revocations when it shuts down.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 public sealed class LeaseShutdownTests
 {
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Shutdown_revokes_all_leases()
     {
         await using var etcd = await EtcdCluster.StartAsync();

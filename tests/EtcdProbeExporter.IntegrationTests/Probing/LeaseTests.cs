@@ -7,7 +7,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests the lease that the exporter holds through each endpoint, against real members.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class LeaseTests
 {
     /// <summary>A follower forwards lease renewals to the leader over HTTP, whereas writes use the raft streams.</summary>

@@ -13,7 +13,7 @@ public sealed class MemberMetricsTests
 {
     /// <summary>The names and bucket bounds of etcd's metrics depend on the release.</summary>
     [EtcdFact("strace")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Check_reports_the_figures_of_slow_disks()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -39,7 +39,7 @@ public sealed class MemberMetricsTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Database_that_is_full_of_old_revisions_needs_compaction()
     {
         await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"]);

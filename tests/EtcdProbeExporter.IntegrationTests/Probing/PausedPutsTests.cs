@@ -10,7 +10,7 @@ using EtcdProbeExporter.Probing.Quota;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests that the probes do not fill the database of a cluster that is not compacted.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class PausedPutsTests
 {
     private const string Notice = "info EtcdDatabaseQuotaLow: etcd is not being compacted";

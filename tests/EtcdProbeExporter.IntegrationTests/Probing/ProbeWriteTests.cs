@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.IntegrationTests.Probing;
 public sealed class ProbeWriteTests
 {
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Commit_mode_goes_through_raft_without_changing_the_revision_or_keys()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -63,7 +63,7 @@ public sealed class ProbeWriteTests
     }
 
     [EtcdFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Each_interval_costs_one_proposal_per_endpoint_and_one_for_the_cluster()
     {
         await using var etcd = await EtcdCluster.StartAsync();

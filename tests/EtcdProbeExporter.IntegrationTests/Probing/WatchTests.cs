@@ -8,7 +8,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests the watch on the cluster probe key through every endpoint.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class WatchTests
 {
     [EtcdFact]

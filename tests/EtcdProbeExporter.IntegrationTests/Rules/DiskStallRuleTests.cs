@@ -10,7 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// Tests the disk pages of both rule sets on a modeled member, for the loads and latencies that no recording has. The fault begins after
 /// six calm minutes.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class DiskStallRuleTests
 {
     private const string ServerRules = "etcd-server.rules.yml";

@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// <summary>
 /// Evaluates the rules for clusters with different values with promtool. An exhaustive run uses every rule test and recording.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class FleetRuleTests : IDisposable
 {
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("fleet-rules-");
@@ -54,7 +53,6 @@ public sealed class FleetRuleTests : IDisposable
     /// <summary>The tests expect exact labels, so they fail if a named cluster's rule fires too, or if no rule fires.</summary>
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(TestFiles))]
-    [Trait("Variants", "yes")]
     public async Task Unnamed_clusters_and_targets_without_a_cluster_pass_the_tests_of_the_default_rules(string file)
     {
         await GenerateAsync("rules", "--config.file", GetPath("clusters.yml"));
@@ -67,7 +65,6 @@ public sealed class FleetRuleTests : IDisposable
     /// <summary>The unnamed cluster dbx1 would match db.1 without escaping. The last row also has targets without a cluster.</summary>
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
-    [Trait("Variants", "yes")]
     public async Task Each_cluster_alerts_at_the_same_times_as_with_a_rule_set_of_its_own(string scenario)
     {
         var recording = ScorecardRow.All.First(row => row.Scenario == scenario).Load();

@@ -5,7 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>Tests the cases of rules/minimal.yml that <see cref="PagingScorecardTests"/> has no recording for.</summary>
-[Trait("Bound", "cpu")]
 public sealed class MinimalRulesReplayTests
 {
     private const string Unreachable = """etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="unreachable"}""";

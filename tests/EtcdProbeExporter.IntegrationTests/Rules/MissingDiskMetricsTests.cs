@@ -5,7 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>Tests EtcdDiskMetricsMissing in both rule sets. Each letter stands for a member.</summary>
-[Trait("Bound", "cpu")]
 public sealed class MissingDiskMetricsTests
 {
     private const int ScrapeCount = 44;

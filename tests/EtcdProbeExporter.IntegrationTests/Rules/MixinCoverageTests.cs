@@ -10,7 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// Replays a fault for each alert of the etcd mixin that the manual says to disable. The mixin's severities and "for" durations are those
 /// of contrib/mixin/alerts/alerts.libsonnet in etcd-io/etcd, at commit 5bec2e08. The mixin cannot fire before that duration has passed.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class MixinCoverageTests
 {
     private const string Size = "etcd_mvcc_db_total_size_in_bytes";

@@ -11,7 +11,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// Replays modeled hours through the disk alerts of both rule sets, and counts the incidents that they open. These alerts share one page
 /// and one ticket (see PageGroupingTests), so an incident lasts while any of them fires.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class NightScorecardTests : IDisposable
 {
     private static readonly string[] BothSets = ["etcd-server.rules.yml", "minimal.yml"];
@@ -26,7 +25,6 @@ public sealed class NightScorecardTests : IDisposable
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Nights))]
-    [Trait("Variants", "yes")]
     public async Task Night_opens_the_published_number_of_incidents(string description)
     {
         var (position, night) = FindNight(description);
@@ -45,7 +43,6 @@ public sealed class NightScorecardTests : IDisposable
     /// <summary>The exporter generates the rules, so EXPORTER_PROGRAM selects those of another release.</summary>
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Nights))]
-    [Trait("Variants", "yes")]
     public async Task Night_opens_the_published_number_of_incidents_with_the_shipped_settings(string description)
     {
         var (position, night) = FindNight(description);

@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// Fires each paging alert that no row of the scorecard requires, under its own name. The cases come from the rule files, so a new paging
 /// alert fails here until it has a row or a recording.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class PagingAlertTests
 {
     private static readonly Dictionary<string, string> Recordings = new()

@@ -14,27 +14,20 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// pages. eng/record-scenarios.sh makes the recordings. The exporter generates the rules, so EXPORTER_PROGRAM selects those of another
 /// release. The test output lists the alerts of each deployment.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("paging-scorecard-");
 
     public static TheoryData<string> Scenarios { get; } = [.. ScorecardRow.All.Select(row => row.Scenario)];
 
-    public static TheoryData<string> SampledScenarios { get; } =
-    [
-        .. TestEffort.SelectCases(
-            ScorecardRow.All.Select(row => row.Scenario),
-            "hung-leader-disk", "slow-follower-disk", "two-killed", "split-brain", "three-return-empty", "disk-hiccup",
-            "rolling-restart-of-three"),
-    ];
+    public static TheoryData<string> PartlyQuickScenarios { get; } =
+        QuickRows.Mark(ScorecardRow.All.Select(row => row.Scenario), "two-killed", "three-return-empty");
 
     public static TheoryData<string> Outages { get; } =
         [.. ScorecardRow.All.Where(row => row.PagesInPreviousRelease).Select(row => row.Scenario)];
 
     [ToolTheory(Tools.NewestPromtool)]
-    [MemberData(nameof(SampledScenarios))]
-    [Trait("Run", "quick")]
+    [MemberData(nameof(PartlyQuickScenarios))]
     public async Task Scenario_pages_on_time_or_not_at_all(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
@@ -57,7 +50,6 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
-    [Trait("Variants", "yes")]
     public async Task Scenario_has_the_same_result_in_other_deployments(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
@@ -109,8 +101,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     }
 
     [ToolTheory(Tools.NewestPromtool)]
-    [MemberData(nameof(SampledScenarios))]
-    [Trait("Run", "quick")]
+    [MemberData(nameof(PartlyQuickScenarios))]
     public async Task Minimal_rules_page_for_the_same_outages_at_most_one_scrape_later(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
@@ -189,7 +180,6 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     [HistoryTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
-    [Trait("Variants", "yes")]
     public async Task Rules_of_the_previous_release_still_page_for_outages_only_and_never_sooner(string scenario)
     {
         var row = ScorecardRow.Get(scenario);

@@ -4,7 +4,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>Every second sample of etcd's round-trip time includes the setup of a connection (etcd-io/etcd#17837).</summary>
-[Trait("Bound", "cpu")]
 public sealed class PeerRoundTripRuleTests
 {
     [ToolTheory(Tools.NewestPromtool)]

@@ -7,16 +7,13 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// Runs the rule tests with the oldest supported promtool. A quick run has only the main test file of each rule file. Only an exhaustive
 /// run uses the files as shipped. Otherwise, each test loads only the rules that it depends on, which is several times faster.
 /// </summary>
-[Trait("Run", "quick")]
-[Trait("Bound", "cpu")]
 public sealed class PromtoolRuleTests
 {
     public static TheoryData<string> TestFiles { get; } =
-        [.. TestEffort.SelectCases(Promtool.GetTestFiles(), "etcd-probe.test.yml", "etcd-server.test.yml", "etcd-probe-exporter.test.yml")];
+        QuickRows.Mark(Promtool.GetTestFiles(), "etcd-probe.test.yml", "etcd-server.test.yml", "etcd-probe-exporter.test.yml");
 
     [ToolTheory(Tools.OldestPromtool)]
     [MemberData(nameof(TestFiles))]
-    [Trait("Variants", "yes")]
     public async Task Rule_tests_pass(string file)
     {
         var (path, directory) = (Path.Combine(Promtool.TestsDirectory, file), Directory.CreateTempSubdirectory("rule-tests-"));

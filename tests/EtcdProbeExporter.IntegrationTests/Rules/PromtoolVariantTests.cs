@@ -7,14 +7,12 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// Runs one <see cref="RuleTestVariants">variant</see> of each rule test with the newest promtool. Each loads only the rules that it
 /// depends on. An exhaustive run has every variant and the whole rule files, which is too slow for CI.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class PromtoolVariantTests
 {
     public static TheoryData<string> TestFiles { get; } = [.. Promtool.GetTestFiles()];
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(TestFiles))]
-    [Trait("Variants", "yes")]
     public async Task Rule_tests_pass_in_other_deployments(string file)
     {
         var tests = await File.ReadAllTextAsync(Path.Combine(Promtool.TestsDirectory, file));

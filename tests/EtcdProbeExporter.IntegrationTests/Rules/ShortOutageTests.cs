@@ -5,7 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>Tests EtcdClusterWritesTimedOut with Prometheus's default evaluation interval, at each position in the minute.</summary>
-[Trait("Bound", "cpu")]
 public sealed class ShortOutageTests
 {
     private const string Labels = """job="probe",instance="x:10379",etcd_cluster="prod",operation="put",reason="timeout" """;

@@ -5,7 +5,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 
 /// <summary>Applies the runbook's settings for auto-compaction to real etcd.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class AutoCompactionAdviceTests
 {
     [EtcdTheory]

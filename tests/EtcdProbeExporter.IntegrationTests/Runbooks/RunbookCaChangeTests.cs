@@ -27,7 +27,7 @@ public sealed class RunbookCaChangeTests
         $"etcdctl --cacert {Pki}/ca.crt --cert {NewPki}/healthcheck-client.crt --key {NewPki}/healthcheck-client.key get health";
 
     [NodeFact(Requirements.Kubernetes)]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Members_load_the_new_CA_one_at_a_time_while_the_old_client_keeps_working()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm, NodeLayout.Kubeadm, NodeLayout.Kubeadm]);

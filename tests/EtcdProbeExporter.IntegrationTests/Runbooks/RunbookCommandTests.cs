@@ -20,7 +20,7 @@ public sealed class RunbookCommandTests
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     [EtcdFact("amtool", "curl", "ip", "openssl", "prometheus", "prometheus-alertmanager", "ps", "ss", "tc", "top")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Every_runbook_command_runs_as_written()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -117,7 +117,7 @@ public sealed class RunbookCommandTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Every_metric_that_a_runbook_greps_for_exists_in_etcd()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);

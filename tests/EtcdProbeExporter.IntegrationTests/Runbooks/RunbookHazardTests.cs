@@ -48,7 +48,7 @@ public sealed class RunbookHazardTests
     }
 
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Member_is_defragmented_only_if_its_volume_has_room_for_the_copy()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.ConfigFile]);
@@ -87,7 +87,7 @@ public sealed class RunbookHazardTests
     }
 
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task During_a_split_brain_the_data_is_copied_and_the_other_blocks_change_nothing()
     {
         await using var cluster = await NodeCluster.StartAsync(ThreeNodes);

@@ -18,7 +18,7 @@ public sealed partial class RunbookRemediationTests
     private static readonly NodeLayout[] SystemdLayouts = [NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.SeparateWal];
 
     [NodeFact("curl")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task NoSpace_from_history_is_fixed_with_a_learner_and_password_authentication()
     {
         // The leader must not change, even on a busy machine.

@@ -25,7 +25,7 @@ public sealed class RunbookRestoreTests
     /// <summary>The replaced nodes start first. If they missed the restored data, they would form an empty cluster.</summary>
     [NodeFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Restore_from_a_survivor_keeps_the_data_on_every_systemd_layout_with_password_authentication()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.SeparateWal]);
@@ -141,7 +141,7 @@ public sealed class RunbookRestoreTests
     }
 
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Systemd_members_with_new_addresses_are_restored_from_the_newest_copy()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian]);
@@ -162,7 +162,7 @@ public sealed class RunbookRestoreTests
 
     /// <summary>Releases differ in whether a restore marks the revision as compacted.</summary>
     [NodeFact("curl")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Restore_of_a_snapshot_with_an_alarm_stops_until_the_alarm_is_cleared()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);

@@ -13,7 +13,7 @@ public sealed class RunbookRollbackTests
     private const string Save = "etcdctl snapshot save /var/tmp/snapshot.db";
 
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Snapshot_with_only_probe_keys_replaces_no_data()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
@@ -27,7 +27,7 @@ public sealed class RunbookRollbackTests
     }
 
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Snapshot_from_after_a_mass_deletion_is_refused()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
@@ -62,7 +62,7 @@ public sealed class RunbookRollbackTests
     }
 
     [NodeFact("curl")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Old_data_shows_that_only_probes_wrote_after_the_snapshot_and_is_put_back()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);

@@ -7,7 +7,7 @@ using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
 namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 
 /// <summary>Follows the runbooks to the repair, and checks what a running exporter says after each action.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class RunbookSplitBrainTests
 {
     private const string LeaveStopped = "Keep the data of member m3";

@@ -20,7 +20,7 @@ public sealed class RunbookStartTests
 
     /// <summary>A member that restarted without a quorum serves nothing on its client port, and a login needs a quorum.</summary>
     [NodeFact("curl")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task One_paste_starts_a_dead_member_ends_a_lost_quorum_and_starts_each_member_after_a_power_cut()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.SeparateWal]);
@@ -153,7 +153,7 @@ public sealed class RunbookStartTests
         """sed -i '/^    image:/i\    env:\n    - name: ETCD_FORCE_NEW_CLUSTER\n      value: "true"' /etc/kubernetes/etcd.yaml.stopped""");
 
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Members_that_a_forced_member_evicted_are_started_with_their_newer_data_and_it_is_replaced()
     {
         await using var cluster = await NodeCluster.StartAsync(ThreeNodes);
@@ -193,7 +193,7 @@ public sealed class RunbookStartTests
 
     /// <summary>The probes' own puts take the emptied members past the survivor's revision within a minute.</summary>
     [NodeFact]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Survivor_of_an_emptied_majority_is_not_started_and_is_replaced_only_if_its_data_is_given_up()
     {
         await using var cluster = await NodeCluster.StartAsync(ThreeNodes);

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 /// Pastes the repairs of a StatefulSet against real etcd. Kubernetes does not run: kubectl is a stand-in, and the tests restart
 /// a deleted pod themselves.
 /// </summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class RunbookStatefulSetTests
 {
     private const string State = StatefulSetSetup.State;

@@ -40,11 +40,6 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
 
     private static int GetRank(string collectionName)
     {
-        if (collectionName == ManifestTests.Name)
-        {
-            return 0;
-        }
-
         // xUnit names the collection of a class "Test collection for NAMESPACE.CLASS (id: HASH)".
         var index = Array.FindIndex(SlowTestClasses, name => collectionName.Contains($".{name} (", StringComparison.Ordinal));
         return index < 0 ? SlowTestClasses.Length : index;

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.IntegrationTests.Web;
 public sealed class ServiceDiscoveryTests
 {
     [EtcdFact("prometheus")]
-    [Trait("EachRelease", "yes")]
+    [Trait("Run", "each-release")]
     public async Task Prometheus_scrapes_an_mTLS_cluster_through_the_exporter()
     {
         using var authority = new TestCertificates();

@@ -7,7 +7,6 @@ namespace EtcdProbeExporter.IntegrationTests.Web;
 
 /// <summary>Tests what only a browser shows of the status page and the runbooks.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("Bound", "machine")]
 [Trait("Run", "quick")]
 public sealed class StatusPageTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {

@@ -5,7 +5,6 @@ using EtcdProbeExporter.FaultInjection.Exporters;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests that an aborted trial is inconclusive only if neither the exporter nor the harness caused the abort.</summary>
-[Trait("Run", "all")]
 public sealed class AbortedTrialTests
 {
     public static TheoryData<Exception, string, string?, string> Cases => new()

@@ -4,7 +4,6 @@ using EtcdProbeExporter.FaultInjection.Reports;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
-[Trait("Run", "all")]
 public sealed class AccuracyReportTests
 {
     private const string Page = $"before\n{AccuracyReport.BeginMarker}\nold\n{AccuracyReport.EndMarker}\nafter\n";

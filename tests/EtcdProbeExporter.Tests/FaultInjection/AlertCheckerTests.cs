@@ -6,7 +6,6 @@ using static EtcdProbeExporter.Tests.FaultInjection.CheckerTestData;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests which pages and tickets a trial must deliver. The detection deadline is 5 s.</summary>
-[Trait("Run", "all")]
 public sealed class AlertCheckerTests
 {
     private static readonly FaultAlerts HangAlerts = new(["EtcdEndpointWriteStalled"], ["EtcdDiskStalled"], []);

@@ -5,7 +5,6 @@ using static EtcdProbeExporter.Tests.FaultInjection.CheckerTestData;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests the checker that compares cluster-level metrics with the ground truth.</summary>
-[Trait("Run", "all")]
 public sealed class ClusterCheckerTests
 {
     private const string ThirdEndpoint = "10.0.0.3:2379";

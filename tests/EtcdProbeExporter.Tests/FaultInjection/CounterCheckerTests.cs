@@ -2,7 +2,6 @@ using EtcdProbeExporter.FaultInjection.Trials;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
-[Trait("Run", "all")]
 public sealed class CounterCheckerTests
 {
     [Theory]

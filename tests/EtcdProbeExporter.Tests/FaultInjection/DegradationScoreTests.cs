@@ -4,7 +4,6 @@ using EtcdProbeExporter.FaultInjection.Reports;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
-[Trait("Run", "all")]
 public sealed class DegradationScoreTests
 {
     private static readonly ExpectedDiagnosis Expected = new("slow_disk", ["a:2379"]);

@@ -5,7 +5,6 @@ using static EtcdProbeExporter.Tests.FaultInjection.CheckerTestData;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests which endpoint states the checker accepts and rejects.</summary>
-[Trait("Run", "all")]
 public sealed class EndpointStateCheckerTests
 {
     private readonly FaultLog _faultLog = new(new TrialClock());

@@ -2,7 +2,6 @@ using EtcdProbeExporter.FaultInjection;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
-[Trait("Run", "all")]
 public sealed class FaultInjectionOptionsTests
 {
     [Theory]

@@ -7,7 +7,6 @@ using EtcdProbeExporter.Tests.Reports;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests when a headline may report an outage. It first does so at 10 s, and is checked at 20 s.</summary>
-[Trait("Run", "all")]
 public sealed class HeadlineCheckerTests
 {
     private const string Outage = "m1 has no leader. Writes are failing on all endpoints.";

@@ -5,7 +5,6 @@ using static EtcdProbeExporter.Tests.FaultInjection.CheckerTestData;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests which endpoints an incident may blame. Faults are injected at 20 s.</summary>
-[Trait("Run", "all")]
 public sealed class IncidentCheckerTests
 {
     private readonly FaultLog _faultLog = new(new TrialClock());

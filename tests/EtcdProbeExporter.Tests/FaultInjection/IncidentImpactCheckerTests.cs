@@ -5,7 +5,6 @@ using static EtcdProbeExporter.Tests.FaultInjection.CheckerTestData;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests the comparison of incidents with a client whose writes fail from 20 s to 40 s.</summary>
-[Trait("Run", "all")]
 public sealed class IncidentImpactCheckerTests
 {
     private static readonly TrialData Trial = CreateTrialData(

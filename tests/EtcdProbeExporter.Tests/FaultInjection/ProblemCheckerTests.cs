@@ -4,7 +4,6 @@ using static EtcdProbeExporter.Tests.FaultInjection.CheckerTestData;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests the checker for problems other than endpoint states.</summary>
-[Trait("Run", "all")]
 public sealed class ProblemCheckerTests
 {
     private const string LeaseNotRenewed = "not_renewed " + FirstEndpoint;

@@ -3,7 +3,6 @@ using EtcdProbeExporter.FaultInjection.Degradation;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
-[Trait("Run", "all")]
 public sealed class ReportedAdviceTests
 {
     [Fact]

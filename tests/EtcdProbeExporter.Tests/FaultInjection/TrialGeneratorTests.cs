@@ -4,7 +4,6 @@ using EtcdProbeExporter.FaultInjection.Faults;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Tests the invariants of 3,000 generated trial plans.</summary>
-[Trait("Run", "all")]
 public sealed class TrialGeneratorTests
 {
     private static readonly TrialGenerator Generator = new(FaultCatalog.All, ["3.4", "3.5", "3.6", "3.7"], alerting: true);

@@ -4,7 +4,6 @@ using EtcdProbeExporter.Parsing;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>Any input must produce either a configuration or errors, and a printed configuration must round-trip.</summary>
-[Trait("Bound", "cpu")]
 public sealed class ConfigurationFuzzTests
 {
     private static readonly string[] SeedFiles =

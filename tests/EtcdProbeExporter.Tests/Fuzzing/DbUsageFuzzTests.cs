@@ -5,7 +5,6 @@ using EtcdProbeExporter.Tests.Cli.DbUsage;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>Runs <c>db-usage</c> on random keys and on randomly damaged files.</summary>
-[Trait("Bound", "cpu")]
 public sealed class DbUsageFuzzTests
 {
     [Fact]

@@ -4,7 +4,6 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>Any certificate, key and CA file must produce either credentials or an error that does not leak the key.</summary>
-[Trait("Bound", "cpu")]
 public sealed class PemFuzzTests
 {
     private static readonly string[] Fragments =

@@ -6,7 +6,6 @@ using EtcdProbeExporter.Tests.Cli.DbUsage;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>Runs the readers of <c>check-data</c> on random and on randomly damaged files.</summary>
-[Trait("Bound", "cpu")]
 public sealed class WalFuzzTests
 {
     [Fact]

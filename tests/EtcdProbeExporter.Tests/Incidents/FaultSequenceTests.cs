@@ -9,7 +9,7 @@ public sealed class FaultSequenceTests
 {
     private const int Tolerance = 2 * Interval;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestEffort.IsFullRun ? 100 : 5)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestEffort.IsExhaustive ? 100 : 5)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

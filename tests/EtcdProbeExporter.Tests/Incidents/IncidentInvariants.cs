@@ -12,9 +12,9 @@ internal static partial class IncidentInvariants
 {
     public static IEnumerable<string> FindViolations(IReadOnlyList<ClusterReport> reports)
     {
+        var latest = reports.SelectMany(report => report.Incidents.TakeLast(1));
         var violations =
-            from report in reports
-            from incident in report.Incidents.TakeLast(1)
+            from incident in latest.Distinct<Incident>(ReferenceEqualityComparer.Instance)
             from violation in CheckFigures(incident).Concat(CheckSentences(incident))
             select (Violation: violation, Incident: incident);
         var final = reports[^1].Incidents;

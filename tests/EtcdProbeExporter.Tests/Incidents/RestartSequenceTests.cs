@@ -23,9 +23,9 @@ public sealed class RestartSequenceTests : IDisposable
 
     private readonly string _file = Path.GetTempFileName();
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestEffort.IsFullRun ? 100 : 5)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, TestEffort.IsExhaustive ? 100 : 5)];
 
-    public static TheoryData<int> FlappingSeeds => [.. Enumerable.Range(1, TestEffort.IsFullRun ? 3 : 1)];
+    public static TheoryData<int> FlappingSeeds => [.. Enumerable.Range(1, TestEffort.IsExhaustive ? 3 : 1)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

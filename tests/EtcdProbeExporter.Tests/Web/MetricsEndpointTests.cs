@@ -12,7 +12,8 @@ namespace EtcdProbeExporter.Tests.Web;
 
 public sealed class MetricsEndpointTests : IAsyncLifetime
 {
-    private readonly MetricRegistry _registry = new(TimeProvider.System);
+    private static readonly MetricRegistry Registry = CreateRegistry();
+
     private Action _refresh = () => { };
     private readonly RecordingLogger<MetricsEndpoint> _log = new();
     private TestServer _server = null!;
@@ -20,19 +21,21 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     // Automatic decompression is off, because the tests inspect the bytes on the wire.
     private readonly HttpClient _client = new(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.None });
 
-    public MetricsEndpointTests()
+    private static MetricRegistry CreateRegistry()
     {
+        var registry = new MetricRegistry(TimeProvider.System);
         var table = new MetricTable<int>()
             .Counter("requests_total", "Help with a ü.", ["n"], count => Enumerable.Range(0, count).Select(n => new Sample(0, $"{n}")))
             .Histogram("latency_seconds", "Help.", [0.5, 1, 25], ["role"], _ => [new Sample(0.7, "5")]);
-        new SeriesSet<int>(_registry.GetFamilies(table)).Record(3000);
+        new SeriesSet<int>(registry.GetFamilies(table)).Record(3000);
+        return registry;
     }
 
     public async ValueTask InitializeAsync()
     {
         var errors = new InternalErrorReporter(TimeProvider.System, _log);
         var history = new IncidentStore(TimeProvider.System, null);
-        var metrics = new MetricsEndpoint(_registry, () => _refresh(), errors);
+        var metrics = new MetricsEndpoint(Registry, () => _refresh(), errors);
         _server = await TestServer.StartAsync(app =>
             new Routes(new WebConfiguration(), new FakeExporter(), history, metrics, errors).Map(app));
         _client.BaseAddress = _server.Address;
@@ -143,7 +146,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
 
         await slow.GetStream().ReadExactlyAsync(new byte[1]); // Waits until the first response has started.
         var changed = new TaskCompletionSource();
-        _registry.Updates.Post(changed.SetResult);
+        Registry.Updates.Post(changed.SetResult);
         (await _client.GetAsync("/metrics")).StatusCode.Should().Be(HttpStatusCode.OK);
 
         await changed.Task;

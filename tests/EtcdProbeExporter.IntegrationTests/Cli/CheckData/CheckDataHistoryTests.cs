@@ -5,7 +5,7 @@ using static EtcdProbeExporter.IntegrationTests.Cli.CheckData.CheckDataRun;
 namespace EtcdProbeExporter.IntegrationTests.Cli.CheckData;
 
 /// <summary>Tests <c>check-data</c> where the running members have another history than the data, under the same cluster ID.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class CheckDataHistoryTests
 {
     private const string RolledBack = "EtcdDataRolledBack#diagnosis";

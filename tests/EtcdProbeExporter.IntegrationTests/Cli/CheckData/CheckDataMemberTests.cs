@@ -15,7 +15,7 @@ using static EtcdProbeExporter.IntegrationTests.Cli.CheckData.CheckDataRun;
 namespace EtcdProbeExporter.IntegrationTests.Cli.CheckData;
 
 /// <summary>Tests <c>check-data</c> on one member of a cluster that keeps its quorum.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class CheckDataMemberTests
 {
     private const string Replace = "MemberWillNotStart#replace-a-member";

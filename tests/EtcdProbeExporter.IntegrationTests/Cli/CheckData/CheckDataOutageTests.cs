@@ -8,7 +8,7 @@ using static EtcdProbeExporter.IntegrationTests.Cli.CheckData.CheckDataRun;
 namespace EtcdProbeExporter.IntegrationTests.Cli.CheckData;
 
 /// <summary>Tests that <c>check-data</c> does not prolong an outage.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class CheckDataOutageTests
 {
     [EtcdFact]

@@ -26,7 +26,7 @@ public sealed class DiagnosisScorecardTests
         var recording = InputRecording.Load(scenario);
 
         // Scrapes of the members through the exporter add samples, which changes when the diagnosis learns of an event.
-        var unscraped = TestEffort.IsFullRun ? Rows[scenario].FindViolations(new Replay(recording, scrapeInterval: null)) : [];
+        var unscraped = TestEffort.IsExhaustive ? Rows[scenario].FindViolations(new Replay(recording, scrapeInterval: null)) : [];
         var scraped = Rows[scenario].FindViolations(new Replay(recording, TimeSpan.FromSeconds(15)));
 
         string.Join('\n', unscraped.Concat(scraped.Select(violation => $"with scrapes, {violation}"))).Should().BeEmpty();

@@ -31,8 +31,9 @@ public sealed class FuzzTests
             RawFrames.Frame(RawFrames.Data, 0, stream, body),
             RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders | RawFrames.EndStream, stream, trailers))));
         using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
+        var cases = TestEffort.GetCaseCount(10_000);
         var messages = 0;
-        for (var i = 0; i < 10_000; i++)
+        for (var i = 0; i < cases; i++)
         {
             headers = RawFrames.EncodeHeaders([
                 (":status", random.Next(10) == 0 ? $"{random.Next(200, 600)}" : "200"),
@@ -51,7 +52,7 @@ public sealed class FuzzTests
             }
         }
 
-        messages.Should().BeGreaterThan(100, "some of the responses are valid");
+        messages.Should().BeGreaterThan(cases / 100, "some of the responses are valid");
         server.AcceptedCount.Should().Be(1, "no response closes the connection");
     }
 
@@ -74,7 +75,7 @@ public sealed class FuzzTests
             return IsSanitized(http2Error) && IsSanitized(tlsError);
         });
         var random = new Random(Seed);
-        for (var i = 0; i < 30_000; i++)
+        for (var i = 0; i < TestEffort.GetCaseCount(30_000); i++)
         {
             var trace = new ConnectionTrace(usesTls: false, dialedAt: 0);
             var bytes = RandomFrames(random);

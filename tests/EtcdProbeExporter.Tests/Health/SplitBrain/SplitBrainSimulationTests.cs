@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.Tests.Health.SplitBrain;
 /// <summary>
 /// Random histories that raft allows must never be confirmed as a split brain. Histories that violate raft must be detected.
 /// </summary>
-[Trait("Bound", "cpu")]
 public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
 {
     private const int Seed = 20261121;

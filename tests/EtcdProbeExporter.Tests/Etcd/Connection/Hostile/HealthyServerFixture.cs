@@ -11,7 +11,7 @@ public sealed class RunsAlone;
 /// <summary>Runs a healthy server and records the resources that the process holds after probing it.</summary>
 public sealed class HealthyServerFixture : IAsyncLifetime
 {
-    private static readonly TimeSpan RunDuration = TimeSpan.FromMilliseconds(TestEffort.IsFullRun ? 500 : 250);
+    private static readonly TimeSpan RunDuration = TimeSpan.FromMilliseconds(TestEffort.IsExhaustive ? 500 : 250);
 
     /// <summary>The timeout for calls to a server that may hang. Calls to other servers must end without a timeout.</summary>
     private static readonly TimeSpan HangTimeout = TimeSpan.FromSeconds(1.2);

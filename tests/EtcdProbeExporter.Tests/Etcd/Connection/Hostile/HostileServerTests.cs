@@ -19,7 +19,7 @@ public sealed class HostileServerTests(HealthyServerFixture fixture, ITestOutput
     private static readonly string[] InternalErrorFragments = ["disposed object", "Exception:", "did not complete the HTTP/2 handshake"];
 
     /// <summary>Each case runs in isolation for up to a second, so a quick run uses every fifth case.</summary>
-    public static TheoryData<string> Names => [.. Servers.Keys.Where((_, i) => TestEffort.IsFullRun || i % 5 == 0)];
+    public static TheoryData<string> Names => [.. Servers.Keys.Where((_, i) => TestEffort.IsExhaustive || i % 5 == 0)];
 
     [LinuxTheory]
     [MemberData(nameof(Names))]

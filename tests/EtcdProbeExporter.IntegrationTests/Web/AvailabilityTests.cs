@@ -4,11 +4,12 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.IntegrationTests.Grafana;
 using EtcdProbeExporter.IntegrationTests.Support;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Json;
 
-namespace EtcdProbeExporter.IntegrationTests.Grafana;
+namespace EtcdProbeExporter.IntegrationTests.Web;
 
 /// <summary>Tests the availability that the manual's query, the dashboards and <c>report</c> give.</summary>
 public sealed class AvailabilityTests(ITestOutputHelper output)

@@ -5,10 +5,10 @@ using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Support;
 
-namespace EtcdProbeExporter.IntegrationTests.Grafana;
+namespace EtcdProbeExporter.IntegrationTests.Web;
 
 /// <summary>Runs every dashboard query against a real Prometheus that has recorded a real fault through two exporters.</summary>
-[Trait("EachRelease", "yes")]
+[Trait("Run", "each-release")]
 public sealed class DashboardQueryTests
 {
     /// <summary>Panels and metrics that may have no data in this test, with the reason.</summary>
