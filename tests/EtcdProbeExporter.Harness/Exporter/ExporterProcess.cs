@@ -93,15 +93,6 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     public Task<HttpResponseMessage> GetAsync(string path) => _http.GetAsync(path);
 
-    /// <summary>Returns the content type of the /metrics response for the given Accept header.</summary>
-    public async Task<string> GetContentTypeAsync(string accept)
-    {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/metrics");
-        request.Headers.TryAddWithoutValidation("Accept", accept);
-        using var response = await _http.SendAsync(request);
-        return response.Content.Headers.ContentType!.ToString();
-    }
-
     /// <summary>Requests a page as a browser does and returns the body.</summary>
     public async Task<string> GetPageAsync(string path)
     {

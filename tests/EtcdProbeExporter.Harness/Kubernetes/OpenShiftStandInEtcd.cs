@@ -6,7 +6,7 @@ using EtcdProbeExporter.Harness.Processes;
 namespace EtcdProbeExporter.Harness.Kubernetes;
 
 /// <summary>
-/// Runs three etcd members and their metrics proxies with OpenShift's flags, variables and ports (cluster-etcd-operator,
+/// Runs three etcd members with OpenShift's flags, variables and ports (cluster-etcd-operator,
 /// bindata/etcd/pod.gotpl.yaml and pkg/etcdenvvar). Each member binds to its own loopback address instead of all addresses.
 /// </summary>
 internal sealed class OpenShiftStandInEtcd : IAsyncDisposable
@@ -18,7 +18,6 @@ internal sealed class OpenShiftStandInEtcd : IAsyncDisposable
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
     private readonly DirectoryInfo _directory = TestDataDirectory.Create();
-    private readonly Dictionary<EtcdMember, RunningProcess> _proxies = [];
 
     public OpenShiftStandInEtcd()
     {
@@ -33,28 +32,18 @@ internal sealed class OpenShiftStandInEtcd : IAsyncDisposable
 
     public string CaBundle => GetPath("server-ca-bundle.crt");
 
-    public string MetricsCaBundle => GetPath("metrics-ca-bundle.crt");
-
     /// <summary>The path of the client key pair, without the extensions .crt and .key.</summary>
     public string Client => GetPath("etcd-client");
-
-    /// <summary>The path of the key pair for the metrics proxies, without the extensions.</summary>
-    public string MetricsClient => GetPath("etcd-metric-client");
 
     public string GetPath(string name) => Path.Combine(_directory.FullName, name);
 
     public async Task StartAsync(OpenShiftStandInSigner signer)
     {
-        using var metricsSigner = new OpenShiftStandInSigner("etcd-metric-signer");
         await File.WriteAllTextAsync(CaBundle, signer.Pem);
-        await File.WriteAllTextAsync(MetricsCaBundle, metricsSigner.Pem);
         IssueCertificates(signer);
-        metricsSigner.Issue(MetricsClient);
         foreach (var member in Members)
         {
-            metricsSigner.Issue(GetPath($"etcd-serving-metrics-{member.Name}"), member.Host);
             Start(member, "new", string.Join(',', Members.Select(m => $"{m.Name}=https://{m.Host}:2380")));
-            _proxies[member] = StartProxy(member);
         }
 
         await WaitUntilHealthyAsync();
@@ -74,15 +63,13 @@ internal sealed class OpenShiftStandInEtcd : IAsyncDisposable
     /// <summary>Starts a member that already has data.</summary>
     public void Start(EtcdMember member) => Start(member, "existing", "");
 
-    /// <summary>Restarts one member and its proxy at a time, as a new revision of the static pod does.</summary>
+    /// <summary>Restarts one member at a time, as a new revision of the static pod does.</summary>
     public async Task RollOutAsync()
     {
         foreach (var member in Members)
         {
             await member.KillAsync();
-            await _proxies[member].DisposeAsync();
             Start(member);
-            _proxies[member] = StartProxy(member);
             await WaitUntilHealthyAsync();
         }
     }
@@ -110,9 +97,9 @@ internal sealed class OpenShiftStandInEtcd : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in _proxies.Values.Concat<IAsyncDisposable>(Members))
+        foreach (var member in Members)
         {
-            await process.DisposeAsync();
+            await member.DisposeAsync();
         }
 
         _directory.Delete(recursive: true);
@@ -153,15 +140,4 @@ internal sealed class OpenShiftStandInEtcd : IAsyncDisposable
         ["ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL"] = "5s",
         ["ETCD_EXPERIMENTAL_WARNING_APPLY_DURATION"] = "200ms",
     });
-
-    private RunningProcess StartProxy(EtcdMember member)
-    {
-        var (peer, metrics) = (GetPath($"etcd-peer-{member.Name}"), GetPath($"etcd-serving-metrics-{member.Name}"));
-        return RunningProcess.Start(EtcdRelease.UnderTest.Etcd,
-        [
-            "grpc-proxy", "start", $"--endpoints=https://{member.Host}:9978", $"--metrics-addr=https://{member.Host}:9979",
-            $"--listen-addr={member.Host}:9977", "--advertise-client-url=", $"--cert={peer}.crt", $"--key={peer}.key",
-            $"--cacert={CaBundle}", $"--cert-file={metrics}.crt", $"--key-file={metrics}.key", $"--trusted-ca-file={MetricsCaBundle}",
-        ]);
-    }
 }

@@ -25,7 +25,7 @@ internal sealed class OpenShiftStandInSigner : IDisposable
     {
         using var key = RSA.Create(2048);
 
-        // Unlike OpenShift's, the node certificates have no common name, because upstream's gRPC proxy refuses to start with one.
+        // Unlike OpenShift's, the node certificates have no common name.
         var request = CreateRequest(address is null ? "O=system:etcd, CN=etcd-client" : "O=system:etcd-peers", key, false);
         OidCollection usages = [new Oid("1.3.6.1.5.5.7.3.2")];
         if (address is not null)

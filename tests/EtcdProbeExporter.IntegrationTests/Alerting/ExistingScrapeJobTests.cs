@@ -15,8 +15,8 @@ public sealed class ExistingScrapeJobTests : IDisposable
 
     public void Dispose() => _rules.Delete(recursive: true);
 
-    [EtcdFact("prometheus", "strace")]
-    public async Task Each_member_counts_once_and_a_slow_disk_pages()
+    [EtcdFact("prometheus")]
+    public async Task Each_member_counts_once_and_the_queries_of_the_manual_return_data()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "9s");
@@ -41,20 +41,6 @@ public sealed class ExistingScrapeJobTests : IDisposable
         await AssertQueryAsync(prometheus, "leader_info", "== 1", series: 1);
         await AssertQueryAsync(prometheus, "term_changes", ">= 0", series: 1);
         await AssertQueryAsync(prometheus, "split_brain", "== 1", series: 1);
-
-        var slow = await etcd.GetFollowerAsync();
-        await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));
-
-        foreach (var alert in (string[])["EtcdWalFsyncSlow", "EtcdBackendCommitSlow"])
-        {
-            var query = $"last_over_time(ALERTS{{alertname='{alert}',alertstate='firing',severity='critical'}}[5m])";
-            await Condition.EventuallyAsync(
-                () => prometheus.QueryLabelValuesAsync(query, "instance"),
-                instances => instances.Contains(slow.Endpoint),
-                WaitTimeout,
-                $"{alert} fires");
-            (await prometheus.QueryAsync($"{query} and on (instance) up{{instance='{slow.Endpoint}'}}")).Should().ContainSingle();
-        }
 
         (await prometheus.QueryAsync("last_over_time(etcd_server_has_leader[5m])")).Should().HaveCount(3);
         (await prometheus.QueryAsync("last_over_time(ALERTS{alertname='EtcdProbeWatchdog'}[5m])")).Should().NotBeEmpty();

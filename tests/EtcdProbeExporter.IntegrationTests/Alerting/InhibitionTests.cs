@@ -8,6 +8,12 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// <summary>Sends alerts to an Alertmanager with the shipped configuration.</summary>
 public sealed class InhibitionTests
 {
+    /// <summary>kube-prometheus-stack inhibits alerts with the severity info, and a missing watchdog alert pages.</summary>
+    [Fact]
+    [Trait("Run", "quick")]
+    public void Watchdog_has_a_severity_that_kube_prometheus_stack_does_not_inhibit() =>
+        RuleFiles.Alerts.Single(alert => alert.Alert == "EtcdProbeWatchdog").Labels["severity"].Should().Be("none");
+
     [ToolTheory("amtool", "prometheus-alertmanager")]
     [InlineData("EtcdQuorumLost", "EtcdFaultToleranceExhausted")]
     [InlineData("EtcdStaleLeader", "EtcdTermDivergence")]

@@ -17,6 +17,7 @@ public sealed class LongTermAlertingTests(ITestOutputHelper output)
     private const int AccelerationFactor = 120;
 
     [AlertingFact(Requirements.Root, EtcdRelease.RootOnlyStatus)]
+    [Trait("Run", "release")]
     public async Task Unmaintained_cluster_creates_a_ticket_for_each_problem()
     {
         string[] frequentSnapshotFlags = ["--snapshot-count", "50", "--experimental-snapshot-catchup-entries", "50"];

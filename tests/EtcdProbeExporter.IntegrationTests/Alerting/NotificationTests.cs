@@ -1,6 +1,9 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
@@ -8,6 +11,9 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// <summary>Follows a real fault to the Slack, PagerDuty and email notifications of the example configuration.</summary>
 public sealed class NotificationTests(ITestOutputHelper output)
 {
+    /// <summary>Only the alerts for an outage of the whole cluster end their step with this sentence.</summary>
+    private const string DataFirst = " If a page about data is open, follow it first.";
+
     [AlertingFact("strace")]
     public async Task Hung_leader_sends_one_diagnosis_that_names_its_disk()
     {
@@ -17,24 +23,30 @@ public sealed class NotificationTests(ITestOutputHelper output)
         await using var stack = await StartAsync(new AlertingOptions { Inbox = inbox, MinForDuration = TimeSpan.FromSeconds(20) });
         var leader = await stack.Etcd.WaitForLeaderAsync();
 
+        var faultStartedAt = Stopwatch.GetTimestamp();
         await using var hang = await leader.DelayWalFsyncAsync(TimeSpan.FromMinutes(5));
 
-        await NotificationAssertions.AssertNotifiedAsync(
-            output,
+        await AssertNotifiedAsync(
             stack,
             inbox,
             $"{leader.Name} cannot write its WAL to disk.",
             $"Check the disk of node 127.0.0.1 (iostat -x, dmesg), which likely blocks the WAL of member {leader.Name}",
             "EtcdDiskStalled",
             "EtcdEndpointWriteStalled");
+        stack.Receiver.GetFiring("pager").Where(d => d.Name is "EtcdEndpointWriteStalled" or "EtcdDiskStalled")
+            .Select(d => (d.Labels["etcd_endpoint"], d.Labels["etcd_member"], d.Labels["node"])).Distinct().Should()
+            .Equal((leader.Endpoint, leader.Name, "127.0.0.1"));
+        await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdFaultToleranceExhausted");
+        stack.Receiver.All.Should().NotContain(d => d.Name == "EtcdSplitBrain" && d.Receiver == "pager");
     }
 
     [AlertingFact]
-    public async Task Lost_quorum_sends_one_diagnosis_that_names_both_members()
+    public async Task Lost_quorum_sends_one_diagnosis_that_names_both_members_and_resolves()
     {
         await using var inbox = await NotificationInbox.StartAsync();
         await using var stack = await StartAsync(new AlertingOptions { Inbox = inbox });
 
+        var faultStartedAt = Stopwatch.GetTimestamp();
         await stack.Etcd.Members[0].KillAsync();
         await Condition.EventuallyAsync(
             () => stack.Prometheus.QueryAsync("etcd_probe_endpoint_cause_info{cause='down'}"),
@@ -43,8 +55,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
             "the first member is known to be down");
         await stack.Etcd.Members[1].KillAsync();
 
-        await NotificationAssertions.AssertNotifiedAsync(
-            output,
+        await AssertNotifiedAsync(
             stack,
             inbox,
             "m0 is down. m1 has the same problem. The cluster has lost quorum.",
@@ -53,34 +64,53 @@ public sealed class NotificationTests(ITestOutputHelper output)
             "EtcdClusterWritesFailing",
             "EtcdNoLeader");
         inbox.GetLatest("EtcdQuorumLost").Values.Should()
-            .AllSatisfy(notification => notification.Text.Should().Contain(NotificationAssertions.DataFirst));
+            .AllSatisfy(notification => notification.Text.Should().Contain(DataFirst));
+        await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdEndpointDown");
+
+        stack.Etcd.Members[0].Start();
+        stack.Etcd.Members[1].Start();
+        await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
 
-    [AlertingFact("strace")]
-    public async Task Minimal_rules_notify_about_a_slow_disk_with_a_step_and_a_runbook()
+    private async Task<AlertingStack> StartAsync(AlertingOptions options) =>
+        await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: true), output.WriteLine, options);
+
+    /// <summary>Asserts that every channel and every firing alert carries the same diagnosis and step.</summary>
+    private async Task AssertNotifiedAsync(
+        AlertingStack stack, NotificationInbox inbox, string diagnosis, string step, params string[] alerts)
     {
-        await using var inbox = await NotificationInbox.StartAsync();
-        var options = new AlertingOptions { Inbox = inbox, ProbeTimeout = "9s", RuleSet = AcceleratedRules.MinimalSet };
-        await using var stack = await StartAsync(options, testsElections: false);
-        var slow = await stack.Etcd.GetFollowerAsync();
-
-        await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));
-
-        var line = $" UTC): Member {slow.Endpoint}: the slowest WAL fsyncs took at least ";
-        var delivery = await Condition.EventuallyAsync(
-            () => Task.FromResult(new Delivery([.. inbox.GetLatest("EtcdWalFsyncSlow").Values], stack.Receiver.GetFiring("pager"))),
-            seen => seen.Notifications.Count(notification => notification.Text.Contains(line, StringComparison.Ordinal)) == 3,
+        var (notifications, firing) = await Condition.EventuallyAsync(
+            () => Task.FromResult(new Delivery([.. inbox.GetLatest(alerts[0]).Values], stack.Receiver.GetFiring("pager"))),
+            seen => seen.Notifications.Count(IsComplete) == 3 && alerts.All(name => seen.Firing.Any(alert => alert.Name == name))
+                && seen.Firing.All(alert => alert.Annotations["diagnosis"] == diagnosis && GetStep(alert).StartsWith(step)),
             TimeSpan.FromSeconds(120),
-            "every channel reports the slow member");
-        output.WriteLine(delivery.ToString());
-        delivery.Notifications.Should().AllSatisfy(notification =>
+            $"every channel and every alert says \"{diagnosis}\"");
+
+        output.WriteLine($"{notifications[0].Title}\n{notifications[0].Text}");
+        firing.Select(alert => GetStep(alert).Replace(DataFirst, "", StringComparison.Ordinal)).Distinct().Should().ContainSingle();
+        notifications.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().StartWith("etcd default: ");
-            notification.Text.Should().StartWith("Do now: ").And
-                .ContainAll("transfer leadership", "move the slow member's clients", "Runbook: etcd-probe-exporter runbook Etcd");
+            Regex.Count(notification.Text, "Do now:").Should().Be(1);
+            notification.Text.Should().NotContain("Cause not determined");
         });
+        foreach (var link in (string[])["Status page", "Runbook"])
+        {
+            var url = Regex.Match(notifications[0].Text, $"(?m)^{link}: (.*)$").Groups[1].Value;
+            (await PlainHttp.TryGetAsync(url)).Should().NotBeNullOrEmpty(link);
+        }
+
+        bool IsComplete(Notification notification) =>
+            notification.Title.StartsWith($"etcd default: {diagnosis} [", StringComparison.Ordinal)
+            && notification.Text.StartsWith($"Do now: {step}", StringComparison.Ordinal)
+            && alerts.All(name => notification.Text.Contains($"\n- {name} (firing since ", StringComparison.Ordinal));
+
+        static string GetStep(WebhookReceiver.DeliveredAlert alert) => alert.Annotations["description"].Split(" Do now: ")[1];
     }
 
-    private async Task<AlertingStack> StartAsync(AlertingOptions options, bool testsElections = true) =>
-        await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: testsElections), output.WriteLine, options);
+    /// <summary>The latest notification of each channel, and the alerts that fire at that moment.</summary>
+    private sealed record Delivery(IReadOnlyList<Notification> Notifications, IReadOnlyList<WebhookReceiver.DeliveredAlert> Firing)
+    {
+        public override string ToString() =>
+            string.Join('\n', [.. Notifications.Select(n => $"{n.Title}\n{n.Text}"), .. Firing.Select(a => a.Annotations["description"])]);
+    }
 }

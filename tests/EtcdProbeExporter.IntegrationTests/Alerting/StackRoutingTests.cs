@@ -2,8 +2,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
-using EtcdProbeExporter.Harness.Network;
-using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Deploy;
 using EtcdProbeExporter.IntegrationTests.Support;
 
@@ -18,10 +16,8 @@ public sealed class StackRoutingTests : IAsyncLifetime
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
     private static readonly string Page = File.ReadAllText(Path.Combine(Repository.Root, "docs/kubernetes.md"));
 
-    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-routing-");
-    private readonly Uri _api = new($"http://127.0.0.1:{Ports.Next()}/api/v2/alerts");
     private WebhookReceiver _receiver = null!;
-    private RunningProcess? _alertmanager;
+    private AlertmanagerProcess? _alertmanager;
     private List<JsonNode> _rules = [];
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
@@ -62,7 +58,6 @@ public sealed class StackRoutingTests : IAsyncLifetime
     {
         await (_alertmanager?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _receiver.DisposeAsync();
-        _directory.Delete(recursive: true);
     }
 
     private static JsonObject CreateWorkloadWarning(string namespaceName) =>
@@ -90,8 +85,7 @@ public sealed class StackRoutingTests : IAsyncLifetime
             { source_matchers: {{ToMatchers(rule!["sourceMatch"]!)}}, target_matchers: {{ToMatchers(rule["targetMatch"]!)}},
                 equal: {{rule["equal"]!.ToJsonString()}} }
             """);
-        var file = Path.Combine(_directory.FullName, "alertmanager.yml");
-        await File.WriteAllTextAsync(file, $$"""
+        _alertmanager = await AlertmanagerProcess.StartAsync($$"""
             route:
               receiver: default
               group_by: [namespace]
@@ -105,18 +99,6 @@ public sealed class StackRoutingTests : IAsyncLifetime
               - { name: pager, webhook_configs: [{ url: '{{_receiver.Url}}/pager' }] }
               - { name: tickets, webhook_configs: [{ url: '{{_receiver.Url}}/tickets' }] }
             """.Replace("30s", "1s", StringComparison.Ordinal).Replace("10s", "1s", StringComparison.Ordinal));
-        _alertmanager = RunningProcess.Start(
-            Tools.Find("prometheus-alertmanager")!,
-            [
-                "--config.file", file, "--storage.path", _directory.FullName, "--web.listen-address", _api.Authority,
-                "--cluster.listen-address", "",
-            ]);
-        await Condition.EventuallyAsync(
-            async () => _alertmanager.HasExited
-                ? throw new InvalidOperationException($"Alertmanager exited: {_alertmanager.Errors}")
-                : await PlainHttp.TryGetAsync($"{_api}", Deadline) is not null,
-            Deadline,
-            "Alertmanager responds");
 
         // The operator adds the namespace matcher to both sides (pkg/alertmanager/amcfg.go, namespaceEnforcer).
         string ToMatchers(JsonNode matches) => $"[namespace={namespaceName}"
@@ -133,7 +115,8 @@ public sealed class StackRoutingTests : IAsyncLifetime
     private async Task SendAsync(params JsonNode[] alerts)
     {
         using var http = new HttpClient();
-        using var response = await http.PostAsJsonAsync(_api, alerts.Select(labels => new { labels }));
+        using var response = await http.PostAsJsonAsync(
+            $"http://127.0.0.1:{_alertmanager!.Port}/api/v2/alerts", alerts.Select(labels => new { labels }));
         response.EnsureSuccessStatusCode();
     }
 

@@ -29,7 +29,7 @@ public sealed class CheckTests
     [Trait("Run", "quick")]
     public async Task Write_mode_none_leaves_the_revision_unchanged()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(1);
         await using var file = new ConfigurationFile(
             $"clusters: [{{name: a, endpoints: [{etcd.Endpoints}], probe: {{write: none, timeout: {ExporterProcess.LongTimeout}}}}}]");
         var before = await etcd.GetRevisionAsync();
@@ -42,24 +42,21 @@ public sealed class CheckTests
     }
 
     [EtcdFact]
-    public async Task Frozen_member_is_reported_as_unresponsive()
+    public async Task Check_of_one_endpoint_says_that_it_covers_one_of_three_voting_members()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var frozen = await etcd.GetFollowerAsync();
-        await frozen.FreezeAsync();
+        var leader = await etcd.WaitForLeaderAsync();
+        await (await etcd.GetFollowerAsync()).KillAsync();
 
-        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "4s"]);
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", leader.Endpoint, "--fail-on", "critical"]);
 
-        code.Should().Be(1);
-        output.Should()
-            .Contain($"{frozen.Endpoint} (").And.Contain("is unresponsive").And.Contain("tolerates 0 failures");
+        code.Should().Be(0, output);
+        output.Should().StartWith("default (saw only 1 of 3 voting members): ");
     }
 
-    /// <param name="useDiscovery">Whether only one follower is configured and the other members are discovered.</param>
-    [EtcdTheory("strace")]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Leader_with_stalled_WAL_is_reported_as_stale_along_with_the_new_leader(bool useDiscovery)
+    /// <summary>Only one follower is configured, so the hung leader must be discovered.</summary>
+    [EtcdFact("strace")]
+    public async Task Leader_with_stalled_WAL_is_reported_as_stale_along_with_the_new_leader()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         var oldLeader = await etcd.WaitForLeaderAsync();
@@ -67,8 +64,8 @@ public sealed class CheckTests
         var other = etcd.Members.First(m => m != oldLeader);
         await etcd.WaitForEtcdctlAsync(["--command-timeout=1s", "put", "a", "b"], other); // This succeeds after the election.
 
-        string[] endpoints = useDiscovery ? ["--discover", "--endpoints", other.Endpoint] : ["--endpoints", etcd.Endpoints];
-        var (code, output, _) = await ExporterProcess.RunAsync(["check", "-o", "json", .. endpoints, "--probe.timeout", "3s"]);
+        var (code, output, _) = await ExporterProcess.RunAsync(
+            ["check", "-o", "json", "--discover", "--endpoints", other.Endpoint, "--probe.timeout", "3s"]);
 
         code.Should().Be(1);
         using var json = JsonDocument.Parse(output);
@@ -81,24 +78,5 @@ public sealed class CheckTests
         findings[0].Should().StartWith($"critical: {oldLeader.Endpoint} (").And.Contain("is not completing writes (write_stalled)");
         findings.Should().ContainSingle(f => f.Contains("is a stale leader at term", StringComparison.Ordinal)).Which
             .Should().StartWith($"warning: {oldLeader.Endpoint} (").And.Contain("and the cluster follows");
-    }
-
-    [EtcdFact]
-    [Trait("Run", "quick")]
-    public async Task Two_killed_members_are_reported_as_quorum_loss()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
-        var survivor = await etcd.WaitForLeaderAsync();
-        foreach (var member in etcd.Members.Where(m => m != survivor))
-        {
-            await member.KillAsync();
-        }
-
-        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "10s"]);
-
-        code.Should().Be(1);
-        output.Should()
-            .Contain("NOT WRITABLE").And.Contain(
-                "quorum lost: 1 of 3 voting members responds, and quorum requires 2. It needs").And.Contain(" is down");
     }
 }

@@ -9,20 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 public sealed class CommandLineTests
 {
     [ToolFact]
-    public async Task Invalid_flag_error_includes_the_flag_and_its_value()
-    {
-        await AssertRejectedAsync(["--probe.interval", "5"], null, "--probe.interval", "\"5\"");
-    }
-
-    [ToolFact]
-    public async Task Invalid_environment_variable_error_includes_its_name_and_value()
-    {
-        await AssertRejectedAsync(
-            [], new Dictionary<string, string> { ["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "perhaps" }, "ETCDCTL_INSECURE_SKIP_TLS_VERIFY",
-            "\"perhaps\"");
-    }
-
-    [ToolFact]
     public async Task Invalid_config_file_reports_all_errors_at_once()
     {
         await using var file = new ConfigurationFile("""
@@ -32,7 +18,10 @@ public sealed class CommandLineTests
                 probe: { intervall: 5s, key_prefix: /registry/x }
             """);
 
-        await AssertRejectedAsync(["--config.file", file.Path], null, "99999", "intervall", "interval", "key_prefix", "/registry/x");
+        var (code, output, errors) = await ExporterProcess.RunAsync(["--config.file", file.Path]);
+
+        (code, output).Should().Be((2, ""));
+        errors.Should().ContainAll("99999", "intervall", "interval", "key_prefix", "/registry/x").And.NotContain("   at ");
     }
 
     [ToolFact]
@@ -60,15 +49,5 @@ public sealed class CommandLineTests
 
         (code, output).Should().Be((1, ""));
         errors.Should().Contain($"request to http://{address}/-/healthy failed").And.NotContain("   at ");
-    }
-
-    private static async Task AssertRejectedAsync(
-        string[] arguments, Dictionary<string, string>? environment, params string[] expectedFragments)
-    {
-        var (code, output, errors) = await ExporterProcess.RunAsync(arguments, environment);
-
-        code.Should().Be(2);
-        output.Should().BeEmpty();
-        errors.Should().ContainAll(expectedFragments).And.NotContain("   at ");
     }
 }

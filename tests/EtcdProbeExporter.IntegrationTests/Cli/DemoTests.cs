@@ -36,6 +36,7 @@ public sealed class DemoTests : IDisposable
     }
 
     [ToolFact("3.5", "curl", "jq", "perl", "strace", "prometheus", "prometheus-alertmanager")]
+    [Trait("Run", "release")]
     public async Task Degraded_disks_page_for_a_user_who_may_trace_only_descendants()
     {
         // Root is exempt from Yama, so this script applies its rule.

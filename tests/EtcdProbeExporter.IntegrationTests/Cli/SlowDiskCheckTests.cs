@@ -12,7 +12,6 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 public sealed class SlowDiskCheckTests
 {
     [EtcdFact("strace")]
-    [Trait("Run", "each-release")]
     public async Task Slow_fsyncs_fail_the_check_and_are_the_cause_of_the_slow_puts()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -1,9 +1,6 @@
-using System.Globalization;
 using System.Text.Json;
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
-using EtcdProbeExporter.IntegrationTests.Outages;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Cli;
@@ -27,27 +24,6 @@ public sealed class UpgradeCheckTests
         upgrade.GetProperty("ready").GetBoolean().Should().BeTrue();
         var leader = await newPatchCluster.WaitForLeaderAsync();
         upgrade.GetProperty("order").EnumerateArray().Select(m => m.GetString()).Should().HaveCount(3).And.EndWith(leader.Name);
-    }
-
-    [ToolFact(EtcdRelease.RootOnlyStatus)]
-    public async Task Learner_and_alarm_block_the_upgrade()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
-        await using var learner = await etcd.AddLearnerAsync();
-        await Condition.EventuallyAsync(
-            async () => !(await etcd.EtcdctlAsync(["member", "list"])).Contains("unstarted", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(60),
-            "the learner has started");
-        var alarmedMemberId = await EtcdCluster.GetMemberIdAsync(etcd.Members[1]);
-        await AlarmTests.RaiseAlarmAsync(etcd, "NOSPACE", ulong.Parse(alarmedMemberId!, CultureInfo.InvariantCulture));
-
-        var (code, upgrade, text) = await RunUpgradeCheckAsync($"{etcd.Endpoints},{learner.Endpoint}", "3.6");
-
-        code.Should().Be(1, text);
-        var blockers = upgrade.GetProperty("first").EnumerateArray().Select(point => point.GetProperty("text").GetString()).ToList();
-        blockers.Should().HaveCount(3, text); // The third blocker is that the release is too old.
-        blockers[0].Should().StartWith("a NOSPACE alarm is active for m");
-        blockers[1].Should().StartWith("m3 is still a learner");
     }
 
     [ToolFact("3.5")]

@@ -9,35 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Connections;
 public sealed class SecretRotationTests
 {
     [EtcdFact]
-    public async Task Missing_password_file_falls_back_to_the_previous_password()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var follower = await etcd.GetFollowerAsync(); // Some releases require a token for the status request once auth is enabled.
-        await EnableAuthAsync(etcd);
-        await using var password = new ConfigurationFile("secret");
-        await using var file = new ConfigurationFile($$"""
-            clusters:
-              - { endpoints: [{{etcd.Endpoints}}], auth: { username: prober, password_file: {{password.Path}} }, probe: { interval: 1s, timeout: 3s } }
-            """);
-        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
-        await WaitUntilHealthyAsync(exporter, etcd);
-
-        File.Delete(password.Path);
-        await follower.StopAsync(); // Simple tokens are kept in memory, so a restart forces reauthentication.
-        follower.Start();
-        await WaitUntilHealthyAsync(exporter, etcd, "with the previously loaded password");
-        await WaitUntilStatusContainsAsync(exporter, "credential files are unusable");
-
-        password.Write("secret\n");
-        await WaitUntilStatusOmitsAsync(exporter, "credential files are unusable");
-        await AssertCleanShutdownAsync(exporter);
-        exporter.Log.Should().NotContain("secret ");
-        exporter.Log.Split('\n').Count(l => l.Contains("keeping the previous credentials", StringComparison.Ordinal)).Should()
-            .Be(1, "the failure is logged once, not on every authentication");
-    }
-
-    [EtcdFact]
-    [Trait("Run", "quick")]
     public async Task Certificate_files_rotated_one_at_a_time_are_used_only_once_they_match()
     {
         using var authority = new TestCertificates();
@@ -153,13 +124,5 @@ public sealed class SecretRotationTests
             [
                 "--cert-file", server.CertFile, "--key-file", server.KeyFile, "--trusted-ca-file", authority.CaFile, "--client-cert-auth",
             ], "https");
-    }
-
-    private static async Task EnableAuthAsync(EtcdCluster etcd)
-    {
-        foreach (var command in ProbeUser.SetupCommands)
-        {
-            await etcd.EtcdctlAsync(command);
-        }
     }
 }

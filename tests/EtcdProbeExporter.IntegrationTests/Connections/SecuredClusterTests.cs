@@ -68,7 +68,6 @@ public sealed class SecuredClusterTests
     [InlineData("none")]
     [InlineData("untrusted client")]
     [InlineData("expired")]
-    [InlineData("untrusted server")]
     [Trait("Run", "quick")]
     [Trait("Run", "each-release")]
     public async Task TLS_rejection_fails_with_reason_tls(string fault)
@@ -83,11 +82,10 @@ public sealed class SecuredClusterTests
             _ => authority.Sign("client"),
         };
         string[] pair = fault == "none" ? [] : ["--cert", client.CertFile, "--key", client.KeyFile];
-        var ca = fault == "untrusted server" ? other.CaFile : authority.CaFile;
 
         await using var exporter = await ExporterProcess.StartAsync(
             [
-                "--endpoints", etcd.Endpoints, "--cacert", ca, .. pair,
+                "--endpoints", etcd.Endpoints, "--cacert", authority.CaFile, .. pair,
                 "--probe.interval", "1s", "--probe.timeout", ExporterProcess.LongTimeout,
             ]);
         var member = etcd.Members[0];

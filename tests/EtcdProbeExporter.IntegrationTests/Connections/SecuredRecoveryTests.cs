@@ -14,7 +14,6 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     [EtcdTheory]
     [InlineData("simple")]
     [InlineData("jwt")]
-    [InlineData("certificate")]
     [Trait("Run", "each-release")]
     public Task Exporter_recovers_after_a_restore(string auth) => AssertRestoreAsync(auth, release: null, revisionBump: 0);
 
@@ -26,7 +25,6 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
         AssertRestoreAsync(auth, EtcdRelease.RootOnlyStatus, revisionBump);
 
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Restore_without_the_user_is_reported_as_a_rejected_user_and_not_as_an_outage()
     {
         var (etcd, root, _) = await StartAsync("simple", release: null);

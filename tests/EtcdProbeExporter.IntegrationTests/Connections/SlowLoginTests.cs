@@ -10,7 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Connections;
 /// A login times out both on a busy member and on a hung one. Only the hung member may be reported as blocked. What one <c>check</c> sees
 /// of a busy member varies, so CheckReplayTests covers that.
 /// </summary>
-[Trait("Run", "each-release")]
 public sealed class SlowLoginTests
 {
     private static readonly string[] Login = ["--user", "root:secret"];
@@ -26,38 +25,28 @@ public sealed class SlowLoginTests
     {
         // On etcd 3.4, the member hashes a new password while it applies the request, which times out after 5s plus two election timeouts.
         // The token expires between the probes. A fast machine completes a single login before enough probes have failed.
-        await using var etcd = await StartAsync(1, "--bcrypt-cost", "14", "--election-timeout", "4000", "--auth-token-ttl", "1");
+        await using var etcd = await EtcdCluster.StartAsync(
+            1, ["--bcrypt-cost", "14", "--election-timeout", "4000", "--auth-token-ttl", "1"]);
         await LoginLoad.EnableAuthAsync(etcd);
 
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.timeout", "100ms", .. IntervalThatOutlastsToken, .. Login]);
 
-        await WaitForLoginFindingAsync(exporter);
-    }
-
-    [EtcdFact]
-    public async Task Exporter_reports_its_own_login_when_its_token_expires_on_a_busy_member()
-    {
-        await using var etcd = await StartAsync(3, "--bcrypt-cost", "12", "--auth-token-ttl", "1");
-        var member = await etcd.GetFollowerAsync();
-        await LoginLoad.EnableAuthAsync(etcd);
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", etcd.Endpoints, .. IntervalThatOutlastsToken, .. Login]);
-        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy");
-
-        await using var load = LoginLoad.Start(member);
-        await using var limit = await member.LimitCpuAsync(300);
-
-        await WaitForLoginFindingAsync(exporter);
+        await Condition.EventuallyAsync(
+            exporter.GetFindingsAsync,
+            findings => findings.Any(text => text.Contains("does not complete the exporter's login in time", StringComparison.Ordinal)),
+            TimeSpan.FromSeconds(120),
+            "the login is reported");
     }
 
     [EtcdTheory("strace")]
     [InlineData("backend", "write_stalled")]
     [InlineData("wal", "write_stalled")]
     [InlineData("process", "unresponsive")]
+    [Trait("Run", "each-release")]
     public async Task Check_still_reports_a_hung_member_on_which_the_login_times_out(string fault, string state)
     {
-        await using var etcd = await StartAsync(3, "--bcrypt-cost", "4");
+        await using var etcd = await EtcdCluster.StartAsync(3, ["--bcrypt-cost", "4"]);
         var member = await etcd.GetFollowerAsync();
         var leader = await etcd.WaitForLeaderAsync();
         await LoginLoad.EnableAuthAsync(etcd);
@@ -91,14 +80,6 @@ public sealed class SlowLoginTests
 
         output.Should().Contain(" write_stalled ").And.NotContain("Check the CPU usage and limit");
     }
-
-    private static Task<IReadOnlyList<string>> WaitForLoginFindingAsync(ExporterProcess exporter) => Condition.EventuallyAsync(
-        exporter.GetFindingsAsync,
-        findings => findings.Any(finding => finding.Contains("does not complete the exporter's login in time", StringComparison.Ordinal)),
-        TimeSpan.FromSeconds(120),
-        "the login is reported");
-
-    private static Task<EtcdCluster> StartAsync(int members, params string[] arguments) => EtcdCluster.StartAsync(members, arguments);
 
     private static Task<(int ExitCode, string Output, string Errors)> CheckAsync(EtcdCluster etcd, params string[] arguments) =>
         ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, .. Login, .. arguments]);

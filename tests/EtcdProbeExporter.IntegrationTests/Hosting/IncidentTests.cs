@@ -29,7 +29,6 @@ public sealed class IncidentTests : IDisposable
     private string JournalFile => Path.Combine(_directory, "journal");
 
     [EtcdFact]
-    [Trait("Run", "quick")]
     public async Task Incident_survives_an_exporter_kill_and_appears_in_report_and_check()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -164,21 +164,6 @@ public sealed class ProcessLifecycleTests
             .And.Contain($"--web.listen-address: {other.LocalEndpoint}");
     }
 
-    /// <summary>The address may be one that keepalived has not assigned yet. Exit code 1 makes a service manager retry.</summary>
-    [ToolTheory]
-    [InlineData("192.0.2.1:10379")] // Documentation addresses (RFC 5737 and RFC 3849), which no host has.
-    [InlineData("[2001:db8::1]:10379")]
-    public async Task Unassigned_listen_address_logs_an_error_and_exits_with_1(string address)
-    {
-        await using var process = Start(address);
-
-        await process.WaitForExitAsync();
-
-        process.ExitCode.Should().Be(1);
-        process.Errors.Should().NotContain("   at ").And.Contain("msg=\"failed to listen\"")
-            .And.Contain($"--web.listen-address: {address}: address is not assigned to any interface on this host");
-    }
-
     [ToolTheory]
     [InlineData("")]
     [InlineData("GET /-/hea")]

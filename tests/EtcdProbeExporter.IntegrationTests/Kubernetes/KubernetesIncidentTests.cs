@@ -19,6 +19,7 @@ public sealed class KubernetesIncidentTests(ITestOutputHelper output)
     private readonly long _startedAt = Stopwatch.GetTimestamp();
 
     [AlertingFact(Requirements.Root, Requirements.Kubernetes, "ip", "strace")]
+    [Trait("Run", "release")]
     public async Task Hung_disk_fails_one_API_server_and_pages_once_with_advice_for_it()
     {
         await using var cluster = await KubeadmCluster.StartAsync();

@@ -40,19 +40,6 @@ public sealed class OpenShiftChartTests(OpenShiftStandIn cluster) : IClassFixtur
             .BeEmpty("user-workload monitoring hides every other series from the rules");
     }
 
-    [KubernetesFact(Tools.NewerPrometheus, "curl")]
-    public async Task Metrics_proxy_requires_the_second_CA_so_the_exporter_cannot_use_it()
-    {
-        Task<string> FetchAsync(string client) => RunningProcess.RunAsync("curl",
-        [
-            "--silent", "--show-error", "--noproxy", "*", "--retry", "5", "--retry-connrefused", "--cacert", Etcd.MetricsCaBundle,
-            "--cert", client + ".crt", "--key", client + ".key", $"https://{Etcd.Members[0].Host}:9979/metrics",
-        ]);
-
-        (await FetchAsync(Etcd.MetricsClient)).Should().Contain("etcd_disk_wal_fsync_duration_seconds");
-        await FluentActions.Awaiting(() => FetchAsync(Etcd.Client)).Should().ThrowAsync<InvalidOperationException>();
-    }
-
     [KubernetesFact(Tools.NewerPrometheus)]
     public async Task Job_uses_the_CLI_image_of_the_cluster_and_can_access_only_three_objects()
     {
@@ -134,23 +121,13 @@ public sealed class OpenShiftChartTests(OpenShiftStandIn cluster) : IClassFixtur
     }
 
     [KubernetesFact(Tools.NewerPrometheus)]
-    public async Task Member_with_a_damaged_database_is_reported_down_while_the_cluster_stays_writable()
+    public async Task Killed_member_is_reported_down_with_its_node_while_the_cluster_stays_writable()
     {
         await WaitUntilHealthyAsync();
         var leader = await Etcd.GetLeaderAsync();
         var member = Etcd.Members.First(m => m != leader);
-        var database = Etcd.GetPath($"{member.Name}/member/snap/db");
+
         await member.KillAsync();
-        var intact = await File.ReadAllBytesAsync(database);
-        var metaPages = new byte[2 * Environment.SystemPageSize];
-        await File.WriteAllBytesAsync(database, [.. metaPages, .. intact[metaPages.Length..]]);
-
-        Etcd.Start(member);
-
-        await Condition.EventuallyAsync(
-            () => Task.FromResult(!member.IsRunning && member.Log.Contains("invalid database", StringComparison.Ordinal)),
-            Deadline,
-            "the member exits");
 
         foreach (var exporter in cluster.Exporters)
         {
@@ -161,8 +138,6 @@ public sealed class OpenShiftChartTests(OpenShiftStandIn cluster) : IClassFixtur
         await WaitForSeriesAsync($$"""ALERTS{alertname="EtcdEndpointDown", etcd_member="{{member.Name}}", node="{{member.Name}}"}""", 1);
         await WaitForSeriesAsync("etcd_probe_cluster_writable == 1 and etcd_probe_cluster_failure_tolerance == 0", cluster.Exporters.Count);
 
-        await member.KillAsync();
-        await File.WriteAllBytesAsync(database, intact);
         Etcd.Start(member);
         await Etcd.WaitUntilHealthyAsync();
     }

@@ -23,12 +23,25 @@ public sealed class RunbookClusterSelectionTests
     private const string UnrelatedEndpoint = "127.0.0.1:2379";
 
     [NodeFact]
-    public Task New_shell_does_not_compact_the_etcd_on_the_default_port() => AssertCompactionStopsAsync("", "EtcdAlarmNoSpace");
+    public async Task Neither_a_new_nor_a_connected_shell_compacts_the_etcd_on_the_default_port()
+    {
+        const string Connected = $"export ETCDCTL_ENDPOINTS={UnrelatedEndpoint}";
+        (string Connection, string Runbook)[] cases =
+            [("", "EtcdAlarmNoSpace"), (Connected, "EtcdAlarmNoSpace"), (Connected, "EtcdDatabaseQuotaLow"), (Connected, "DatabaseSpace")];
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var reader = await AddReaderAsync(cluster);
+        foreach (var (connection, runbook) in cases)
+        {
+            var page = await PrintAsync(reader, runbook, "full", connection);
 
-    [NodeFact]
-    public Task Connected_shell_does_not_compact_its_earlier_cluster() =>
-        AssertCompactionStopsAsync(
-            $"export ETCDCTL_ENDPOINTS={UnrelatedEndpoint}", "EtcdAlarmNoSpace", "EtcdDatabaseQuotaLow", "DatabaseSpace");
+            var result = await reader.PasteAsync(string.Join('\n', connection, GetPrintedBlock(page), Compact));
+
+            (await reader.PasteAsync("etcdctl get known --rev 2")).Output.Should()
+                .EndWith("known\nold\n", "the history must be intact, and the paste printed {0}", result.Output);
+            result.Output.Should().Contain("STOP: ");
+            result.Succeeded.Should().BeFalse();
+        }
+    }
 
     [NodeFact]
     public async Task Backup_does_not_use_the_member_of_an_earlier_paste()
@@ -115,23 +128,6 @@ public sealed class RunbookClusterSelectionTests
         (await node.PasteAsync(session).SucceedsAsync()).Should().EndWith("/srv/ca /srv/cert /srv/key\n");
         await node.RunAsync("rm /srv/key");
         (await node.PasteAsync(session).SucceedsAsync()).Should().EndWith("own-ca own-cert own-key\n");
-    }
-
-    private static async Task AssertCompactionStopsAsync(string connection, params string[] runbooks)
-    {
-        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
-        var reader = await AddReaderAsync(cluster);
-        foreach (var runbook in runbooks)
-        {
-            var page = await PrintAsync(reader, runbook, "full", connection);
-
-            var result = await reader.PasteAsync(string.Join('\n', connection, GetPrintedBlock(page), Compact));
-
-            (await reader.PasteAsync("etcdctl get known --rev 2")).Output.Should()
-                .EndWith("known\nold\n", "the history must be intact, and the paste printed {0}", result.Output);
-            result.Output.Should().Contain("STOP: ");
-            result.Succeeded.Should().BeFalse();
-        }
     }
 
     /// <summary>Adds a node with the exporter's binary, and with an etcd of its own that has a history.</summary>

@@ -5,7 +5,6 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
-using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 
@@ -29,8 +28,7 @@ public sealed class RunbookCommandTests
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await using var prometheus = await PrometheusProcess.StartAsync(exporter);
         using var shell = await RunbookShell.CreateAsync(etcd.Release);
-        var alertmanagerAddress = $"127.0.0.1:{Ports.Next()}";
-        await using var alertmanager = await StartAlertmanagerAsync(shell.WorkingDirectory, alertmanagerAddress);
+        await using var alertmanager = await AlertmanagerProcess.StartAsync("{ route: { receiver: none }, receivers: [{ name: none }] }");
         await Condition.EventuallyAsync(async () => (await prometheus.QueryAsync("vector(1)")).Count > 0, WaitTimeout, "Prometheus is up");
         foreach (var podNamespace in (string[])["kube-system", "openshift-etcd"])
         {
@@ -82,7 +80,7 @@ public sealed class RunbookCommandTests
                 ("etcd1.invalid:2379,etcd2.invalid:2379,etcd3.invalid:2379", etcd.Endpoints), ("etcd1.invalid:2379", endpoint),
                 ("NIC=eth0", "NIC=lo"),
                 ("127.0.0.1:10379", $"127.0.0.1:{exporter.Port}"), ("127.0.0.1:9090", $"127.0.0.1:{prometheus.Port}"),
-                ("127.0.0.1:9093", alertmanagerAddress), ("/var/log/pods", shell.WorkingDirectory),
+                ("127.0.0.1:9093", $"127.0.0.1:{alertmanager.Port}"), ("/var/log/pods", shell.WorkingDirectory),
                 (":2379 )", $":{etcd.Members[0].ClientPort} )"), (":2380 ", $":{etcd.Members[0].PeerPort} "),
                 ("/var/log/kubernetes/audit", shell.WorkingDirectory),
                 ("--config.file FILE --output DIR", $"--config.file {clustersFile} --output {shell.WorkingDirectory}/slow-disk"),
@@ -143,18 +141,5 @@ public sealed class RunbookCommandTests
             output => new[] { pipe, socket }.All(writer => Regex.IsMatch(output, $@"\b{writer.Id} etcd")),
             WaitTimeout,
             "both blocked writers are listed");
-    }
-
-    private static async Task<RunningProcess> StartAlertmanagerAsync(string directory, string address)
-    {
-        var configuration = Path.Combine(directory, "alertmanager.yml");
-        await File.WriteAllTextAsync(configuration, "route: { receiver: none }\nreceivers: [{ name: none }]\n");
-        var process = RunningProcess.Start(
-            Tools.Find("prometheus-alertmanager")!,
-            ["--config.file", configuration, "--storage.path", directory, "--web.listen-address", address, "--cluster.listen-address="]);
-        await Condition.EventuallyAsync(
-            () => Task.FromResult(process.Errors), log => log.Contains("Listening", StringComparison.Ordinal), WaitTimeout,
-            "Alertmanager is up");
-        return process;
     }
 }

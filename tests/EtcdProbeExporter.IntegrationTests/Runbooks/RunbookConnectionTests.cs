@@ -51,6 +51,7 @@ public sealed class RunbookConnectionTests
     }
 
     [NodeFact("openssl", "perl")]
+    [Trait("Run", "release")]
     public async Task Every_block_runs_in_a_StatefulSet_with_the_root_certificate_of_Kamaji()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync(hasTls: true);

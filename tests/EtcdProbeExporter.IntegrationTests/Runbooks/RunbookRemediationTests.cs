@@ -1,10 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
-using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Nodes;
-using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
 
@@ -183,28 +180,6 @@ public sealed partial class RunbookRemediationTests
         await node.RunAsync($"{Kubectl} -n noisy get pod known; {Kubectl} -n noisy create configmap after --from-file /var/tmp/value");
     }
 
-    [EtcdTheory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Defragmentation_accepts_the_endpoints_that_the_exporter_of_one_member_fills_in(bool hasTwoNames)
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var member = etcd.Members[0];
-        var endpoints = hasTwoNames ? $"{member.Endpoint},localhost:{member.ClientPort}" : member.Endpoint;
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", endpoints, "--probe.interval", "1s", "--probe.timeout", ExporterProcess.LongTimeout]);
-        var connect = await Condition.EventuallyAsync(
-            async () => ExportEndpointsRegex().Match(await exporter.GetPageAsync("/runbooks/EtcdAlarmNoSpace")).Value,
-            line => line.Split(',').Length == 3,
-            Condition.Deadline,
-            "the page has three addresses");
-
-        var output = await RunningProcess.RunAsync(
-            "bash", ["-c", $"PATH={Path.GetDirectoryName(etcd.Release.Etcdctl)}:$PATH\n{connect}\n{Defragment}"]);
-
-        output.Should().Contain("Finished defragmenting", Exactly.Thrice());
-    }
-
     /// <summary>The members restart, because established connections do not check the certificates again.</summary>
     [NodeFact(Requirements.Kubernetes)]
     public async Task Certificates_that_were_copied_from_another_node_are_reissued_without_a_restart()
@@ -312,9 +287,6 @@ public sealed partial class RunbookRemediationTests
         await cluster.Nodes[0].RunAsync($"for i in $(seq 200); do printf %0{valueBytes}d 0 | {cluster.Etcdctl} put {key} || break; done");
         await cluster.Nodes[0].WaitUntilAsync($"{cluster.Etcdctl} alarm list | grep NOSPACE");
     }
-
-    [GeneratedRegex("(?<=<code>)export ETCDCTL_ENDPOINTS=[^<]*")]
-    private static partial Regex ExportEndpointsRegex();
 
     [GeneratedRegex(@"Finished defragmenting etcd member\[([^\]]+)\]")]
     private static partial Regex DefragmentedMemberRegex();

@@ -24,7 +24,6 @@ public sealed class RunbookRestoreTests
 
     /// <summary>The replaced nodes start first. If they missed the restored data, they would form an empty cluster.</summary>
     [NodeFact]
-    [Trait("Run", "quick")]
     [Trait("Run", "each-release")]
     public async Task Restore_from_a_survivor_keeps_the_data_on_every_systemd_layout_with_password_authentication()
     {
@@ -141,7 +140,6 @@ public sealed class RunbookRestoreTests
     }
 
     [NodeFact]
-    [Trait("Run", "each-release")]
     public async Task Systemd_members_with_new_addresses_are_restored_from_the_newest_copy()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian]);

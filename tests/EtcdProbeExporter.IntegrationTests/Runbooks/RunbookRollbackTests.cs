@@ -13,7 +13,6 @@ public sealed class RunbookRollbackTests
     private const string Save = "etcdctl snapshot save /var/tmp/snapshot.db";
 
     [NodeFact]
-    [Trait("Run", "each-release")]
     public async Task Snapshot_with_only_probe_keys_replaces_no_data()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
@@ -44,6 +43,7 @@ public sealed class RunbookRollbackTests
     }
 
     [NodeFact]
+    [Trait("Run", "quick")]
     public async Task Second_restore_of_a_snapshot_gets_another_cluster_ID_and_higher_revisions()
     {
         const string PrintClusterId = "etcdctl get known -w fields | grep ClusterID";

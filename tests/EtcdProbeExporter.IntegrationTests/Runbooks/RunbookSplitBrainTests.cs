@@ -7,7 +7,6 @@ using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
 namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 
 /// <summary>Follows the runbooks to the repair, and checks what a running exporter says after each action.</summary>
-[Trait("Run", "each-release")]
 public sealed class RunbookSplitBrainTests
 {
     private const string LeaveStopped = "Keep the data of member m3";
@@ -15,6 +14,7 @@ public sealed class RunbookSplitBrainTests
     private static readonly NodeLayout[] ThreeNodes = [NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian];
 
     [NodeFact("curl")]
+    [Trait("Run", "each-release")]
     public async Task Member_that_became_its_own_cluster_is_named_stays_stopped_and_is_replaced()
     {
         await using var cluster = await NodeCluster.StartAsync(ThreeNodes);

@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 /// Pastes the repairs of a StatefulSet against real etcd. Kubernetes does not run: kubectl is a stand-in, and the tests restart
 /// a deleted pod themselves.
 /// </summary>
-[Trait("Run", "each-release")]
 public sealed class RunbookStatefulSetTests
 {
     private const string State = StatefulSetSetup.State;
@@ -18,6 +17,7 @@ public sealed class RunbookStatefulSetTests
     private const string PadCountsLikeMacOs = """wc() { printf '%8d\n' "$(command wc "$@")"; }""";
 
     [NodeFact("perl")]
+    [Trait("Run", "each-release")]
     public async Task Failed_member_is_replaced_and_rolling_updates_resume_only_if_no_healthy_pod_would_restart()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync();
@@ -55,6 +55,7 @@ public sealed class RunbookStatefulSetTests
     }
 
     [NodeFact("perl")]
+    [Trait("Run", "each-release")]
     public async Task Claims_are_kept_while_the_new_pod_would_be_forced_or_the_old_one_may_hold_the_only_copy()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync();
@@ -127,6 +128,7 @@ public sealed class RunbookStatefulSetTests
 
     /// <summary>From etcd 3.5, "endpoint health" fails for every member during an alarm.</summary>
     [NodeFact("curl", "perl")]
+    [Trait("Run", "each-release")]
     public async Task Only_the_damaged_member_is_replaced_during_a_corrupt_alarm()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync();
@@ -174,6 +176,7 @@ public sealed class RunbookStatefulSetTests
     public Task Volume_of_Bitnami_is_deleted_only_after_a_corrupt_alarm_has_ended() => ReplaceBitnamiPodAsync("CORRUPT", DisarmCorrupt);
 
     [NodeFact("curl", "perl")]
+    [Trait("Run", "each-release")]
     public Task Volume_of_Bitnami_is_deleted_only_after_NoSpace_has_ended() =>
         ReplaceBitnamiPodAsync("NOSPACE", Compact, Defragment, DisarmNoSpace);
 

@@ -74,6 +74,7 @@ public sealed class AvailabilityTests(ITestOutputHelper output)
 
     /// <summary>The client has its own user, and can write while the exporters' password is wrong.</summary>
     [EtcdFact("prometheus")]
+    [Trait("Run", "release")]
     public async Task Query_and_report_agree_with_a_client_through_an_outage_NOSPACE_and_a_wrong_password()
     {
         await using var etcd = await EtcdCluster.StartAsync(1, ["--bcrypt-cost", "4"]);

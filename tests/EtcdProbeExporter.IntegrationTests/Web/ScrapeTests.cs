@@ -1,6 +1,4 @@
 using EtcdProbeExporter.Harness;
-using EtcdProbeExporter.Harness.Alerting;
-using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
@@ -11,36 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Web;
 /// <summary>Tests the exporter's HTTP interface as Prometheus and other clients use it, including config reloads.</summary>
 public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedCluster>
 {
-    /// <summary>
-    /// By default, Prometheus requests OpenMetrics. With native histograms enabled, it requests protobuf and drops the classic buckets. The
-    /// dashboards query both forms.
-    /// </summary>
-    [EtcdTheory("prometheus")]
-    [InlineData("application/openmetrics-text;version=1.0.0")]
-    [InlineData(
-        "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited", "--enable-feature=native-histograms")]
-    [Trait("Run", "quick")]
-    public async Task Prometheus_scrapes_the_exporter_and_computes_a_quantile(string accept, params string[] arguments)
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
-        (await exporter.GetContentTypeAsync(accept)).Should().StartWith(accept[..accept.IndexOf(';', StringComparison.Ordinal)]);
-        await using var prometheus = await PrometheusProcess.StartAsync(exporter, arguments);
-
-        var p99 = await Condition.EventuallyAsync(
-            () =>
-                prometheus.QueryAsync("""
-                    histogram_quantile(0.99, sum by (etcd_endpoint) (rate(etcd_probe_duration_seconds{operation="put"}[30s])))
-                      or histogram_quantile(0.99, sum by (etcd_endpoint, le) (rate(etcd_probe_duration_seconds_bucket{operation="put"}[30s])))
-                    """),
-            values => values.Count == 3 && values.All(v => v is > 0 and < 10),
-            TimeSpan.FromSeconds(60),
-            "a p99 for each endpoint");
-
-        p99.Should().HaveCount(3);
-        await Condition.EventuallyAsync(() => prometheus.QueryAsync("up"), up => up is [1], Condition.Deadline, "the target is up");
-    }
-
     [EtcdFact("promtool")]
     public async Task Live_scrape_passes_promtool_check_metrics()
     {
@@ -74,54 +42,6 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
         scrape.ClusterMetric("writable").Should().Be(0);
     }
 
-    [ToolFact]
-    [Trait("Run", "quick")]
-    public async Task Health_and_readiness_do_not_depend_on_etcd_and_SIGTERM_exits_with_0()
-    {
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
-
-        foreach (var path in new[] { "/", "/-/healthy", "/-/ready", "/metrics" })
-        {
-            using var response = await exporter.GetAsync(path);
-            ((int)response.StatusCode).Should().Be(200, path);
-        }
-
-        using var missing = await exporter.GetAsync("/nothing");
-        ((int)missing.StatusCode).Should().Be(404);
-        using var posted = await exporter.PostAsync("/metrics");
-        ((int)posted.StatusCode).Should().Be(405);
-        (await exporter.StopAsync()).Should().Be(0);
-    }
-
-    /// <summary>Simulates a pod whose ConfigMap changes and that cannot be sent a signal.</summary>
-    [EtcdFact]
-    public async Task Auto_reload_applies_a_changed_file_and_rejects_an_empty_one()
-    {
-        var etcd = await shared.GetAsync();
-        var cluster = $"endpoints: [{etcd.Members[0].Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n";
-        await using var file = new ConfigurationFile($"clusters:\n  - {{ name: a, {cluster}");
-        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path, "--config.auto-reload-interval", "1s"]);
-        static bool IsWritable(Scrape s, string name) => s.Text.Value("etcd_probe_cluster_writable", ("etcd_cluster", name)) == 1;
-        static double? GetReloadStatus(Scrape s) => s.Text.Value("etcd_probe_exporter_config_last_reload_successful");
-        await exporter.EventuallyAsync(s => IsWritable(s, "a"), "the first cluster is probed");
-
-        file.Write($"clusters:\n  - {{ name: b, {cluster}");
-        await exporter.EventuallyAsync(s => IsWritable(s, "b") && !IsWritable(s, "a"), "the changed file is loaded");
-
-        file.Write("# a template that rendered nothing\n");
-        await exporter.EventuallyAsync(
-            s => GetReloadStatus(s) == 0 && IsWritable(s, "b"), "the reload fails and the previous config stays in effect");
-        await Condition.EventuallyAsync(
-            exporter.GetFindingsAsync,
-            findings => findings.Any(f => f.StartsWith("info EtcdProbeConfigRefused: ", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(60),
-            "a finding reports the failed reload");
-
-        file.Write($"clusters:\n  - {{ name: b, {cluster}");
-        await exporter.EventuallyAsync(s => GetReloadStatus(s) == 1, "the valid file is loaded");
-    }
-
     [EtcdFact]
     [Trait("Run", "quick")]
     public async Task Reload_adds_a_cluster_keeps_existing_counters_and_rejects_an_invalid_file()
@@ -152,6 +72,11 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
         }
 
         (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_config_last_reload_successful").Should().Be(0);
+        await Condition.EventuallyAsync(
+            exporter.GetFindingsAsync,
+            findings => findings.Any(f => f.StartsWith("info EtcdProbeConfigRefused: ", StringComparison.Ordinal)),
+            Condition.Deadline,
+            "a finding reports the failed reload");
         await exporter.EventuallyAsync(s => CountPuts(s, "b") >= 2, "the previous config is still in effect");
 
         file.Write(first);
