@@ -31,7 +31,8 @@ public sealed class RunbookHazardTests
             strace -f -qq -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=600000000 -p $({PrintProcess}) &>/run/strace.log &
             echo $! >/run/strace.pid
             """);
-        var stop = await exporter.FollowStepAsync($"blocks the WAL of member {hung.Name}");
+        var moveClients = await exporter.FollowStepAsync($"blocks the WAL of member {hung.Name}");
+        var stop = await ServedSection.OpenAsync(exporter, new Uri(moveClients.Url, "#stop-a-member"));
         var stopping = stop.PasteAsync(hung, stop.Blocks);
 
         // The process can exit only once its disk returns.
