@@ -21,17 +21,12 @@ internal static class ClusterRestore
     /// <param name="snapshot">The path returned by <see cref="SaveSnapshotAsync"/>.</param>
     /// <param name="revisionBump">The number of revisions to add, as recommended for Kubernetes, or 0 for none. A bump requires etcd
     /// 3.5.</param>
-    /// <param name="betweenStarts">An optional callback that is awaited between member starts.</param>
-    public static async Task RestoreAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0, Func<Task>? betweenStarts = null)
+    public static async Task RestoreAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0)
     {
         await RestoreDataAsync(etcd, snapshot, revisionBump);
         foreach (var member in etcd.Members)
         {
             member.Start();
-            if (betweenStarts is not null && member != etcd.Members[^1])
-            {
-                await betweenStarts();
-            }
         }
 
         await etcd.WaitForLeaderAsync();

@@ -108,23 +108,6 @@ internal sealed class EtcdMember(
         _process = null;
     }
 
-    /// <summary>
-    /// Sends SIGTERM, followed by SIGKILL if the process does not exit within the grace period, as is the case for a frozen process. Does
-    /// not wait after sending SIGKILL.
-    /// </summary>
-    public async Task TerminateAsync(TimeSpan gracePeriod)
-    {
-        await Process.SignalAsync("TERM");
-        try
-        {
-            await Process.WaitForExitAsync(gracePeriod);
-        }
-        catch (OperationCanceledException)
-        {
-            Process.Kill();
-        }
-    }
-
     /// <summary>Sends SIGTERM and waits for the process to exit.</summary>
     public async Task StopAsync()
     {

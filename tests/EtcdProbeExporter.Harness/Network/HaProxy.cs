@@ -10,11 +10,9 @@ internal sealed class HaProxy(RunningProcess process, int port) : IAsyncDisposab
 
     public string Endpoint { get; } = $"127.0.0.1:{port}";
 
-    public static Task<HaProxy> StartAsync(EtcdCluster cluster, IEnumerable<EtcdMember> members) =>
-        StartAsync(cluster, members, Ports.Next());
-
-    public static async Task<HaProxy> StartAsync(EtcdCluster cluster, IEnumerable<EtcdMember> members, int port)
+    public static async Task<HaProxy> StartAsync(EtcdCluster cluster, IEnumerable<EtcdMember> members)
     {
+        var port = Ports.Next();
         var file = Path.Combine(cluster.DataDirectory, $"haproxy-{port}.cfg");
         await File.WriteAllLinesAsync(file,
         [

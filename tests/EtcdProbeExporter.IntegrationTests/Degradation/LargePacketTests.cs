@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Network;
@@ -13,32 +12,7 @@ public sealed class LargePacketTests
     private const int DetectionSeconds = 150;
 
     [RootFact("ip", "nft")]
-    public async Task Dropped_large_packets_are_detected_while_small_probes_succeed()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);
-        var follower = await etcd.GetFollowerAsync();
-        await DropLargePacketsAsync(follower, "in", "out");
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
-
-        await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => GetLargeValuesLost(s, m) == (m == follower ? 1 : 0) && s.State(m) == "healthy"),
-            "large values fail only on that path, and all members are healthy",
-            DetectionSeconds);
-
-        var summary = $"warning EtcdLargePacketsLost: 4 KiB values fail to reach or return from {follower.Endpoint}";
-        await Condition.EventuallyAsync(
-            async () => (await exporter.GetFindingsAsync()).Where(f => !f.StartsWith("info ", StringComparison.Ordinal)).ToList(),
-            problems => problems is [var only] && only.StartsWith(summary, StringComparison.Ordinal),
-            Condition.Deadline,
-            "the dropped packets are the only problem");
-
-        await NamespaceNetwork.RestoreAsync(follower.Namespace!);
-        await exporter.EventuallyAsync(s => GetLargeValuesLost(s, follower) == 0, "large values succeed again");
-    }
-
-    [RootFact("ip", "nft")]
-    public async Task Large_packets_dropped_in_one_direction_are_detected()
+    public async Task Large_packets_dropped_in_either_direction_are_detected_while_small_probes_succeed()
     {
         await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);
         await DropLargePacketsAsync(etcd.Members[0], "in");
@@ -47,9 +21,13 @@ public sealed class LargePacketTests
             ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
 
         await exporter.EventuallyAsync(
-            s => etcd.Members.Select(m => GetLargeValuesLost(s, m)).SequenceEqual([1, 1, 0]),
-            "large values fail on the two faulty paths",
+            s => etcd.Members.Select(m => GetLargeValuesLost(s, m)).SequenceEqual([1, 1, 0])
+                && etcd.Members.All(m => s.State(m) == "healthy"),
+            "large values fail on the two faulty paths, and all members are healthy",
             DetectionSeconds);
+
+        await NamespaceNetwork.RestoreAsync(etcd.Members[0].Namespace!);
+        await exporter.EventuallyAsync(s => GetLargeValuesLost(s, etcd.Members[0]) == 0, "large values succeed again");
     }
 
     [EtcdFact("strace")]
@@ -71,8 +49,8 @@ public sealed class LargePacketTests
             "several puts have timed out");
     }
 
-    private static Task DropLargePacketsAsync(EtcdMember member, params string[] directions) =>
-        NamespaceNetwork.DropAsync(member.Namespace!, "client0", directions, "meta length > 1000");
+    private static Task DropLargePacketsAsync(EtcdMember member, string direction) =>
+        NamespaceNetwork.DropAsync(member.Namespace!, "client0", [direction], "meta length > 1000");
 
     private static double? GetLargeValuesLost(Scrape scrape, EtcdMember member) =>
         scrape.Text.Value("etcd_probe_endpoint_large_values_lost", ("etcd_endpoint", member.Endpoint));

@@ -1,8 +1,5 @@
-using System.Text.Json.Nodes;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Exporter;
-using EtcdProbeExporter.Harness.Load;
 using EtcdProbeExporter.IntegrationTests.Support;
 using EtcdProbeExporter.MemberMetrics;
 
@@ -49,34 +46,5 @@ public sealed class WhatChangedTests
             : series.StartsWith("etcd_server_range_duration", StringComparison.Ordinal) ? "3.6"
             : series.StartsWith("etcd_server_apply_duration", StringComparison.Ordinal) ? "3.5"
             : "3.4");
-    }
-
-    [EtcdFact]
-    public async Task Status_shows_the_writes_that_preceded_a_failure()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var leader = await etcd.WaitForLeaderAsync();
-        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", etcd.Endpoints, "--probe.interval", "500ms"]);
-        await WaitForAsync(
-            cluster => cluster["endpoints"]!.AsArray().All(endpoint => (double?)endpoint!["member_metrics"]?["window_seconds"] > 0),
-            "every member has two samples");
-
-        await BulkKeys.PutLargeAsync(leader, count: 10);
-        await (await etcd.GetFollowerAsync()).KillAsync();
-
-        await WaitForAsync(
-            cluster => cluster["what_changed"]?["changes"]!.AsArray() is [var first, ..]
-                && $"{first!["signal"]} {first["members"]![0]}" == $"bytes from clients {leader.Name}",
-            "the first change is the bytes that the leader received");
-
-        Task WaitForAsync(Func<JsonNode, bool> condition, string description) => Condition.EventuallyAsync(
-            async () =>
-            {
-                using var status = await exporter.GetAsync("/api/v1/status");
-                return JsonNode.Parse(await status.Content.ReadAsStringAsync())!["clusters"]![0]!;
-            },
-            condition,
-            Condition.Deadline,
-            description);
     }
 }

@@ -19,6 +19,13 @@ public sealed class ExpiredPeerCertificateTests
             ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
         await FirstStepQueries.WaitForFindingsAsync(exporter, f => f.Split("expired at").Length == 4, "three certificates have expired");
 
+        var follower = await etcd.GetFollowerAsync();
+        await follower.KillAsync();
+        follower.Start();
+        await FirstStepQueries.WaitForFindingsAsync(
+            exporter, f => f.Contains("is running but", StringComparison.Ordinal), "the member is running but does not serve clients");
+        FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Match("renew m? peer");
+
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         foreach (var member in etcd.Members)
         {
@@ -35,25 +42,6 @@ public sealed class ExpiredPeerCertificateTests
         (await exporter.GetFindingsAsync()).Should().NotContainMatch("*expired*");
 
         static bool IsNotJoined(string finding) => finding.Contains("is running but has not joined", StringComparison.Ordinal);
-    }
-
-    [EtcdFact]
-    public async Task Renewal_stays_the_first_step_when_one_restarted_member_cannot_rejoin()
-    {
-        using var authority = new TestCertificates();
-        await using var etcd = await StartWithPeerTlsAsync(authority);
-        var follower = await etcd.GetFollowerAsync();
-        authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(-1));
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
-        await FirstStepQueries.WaitForFindingsAsync(exporter, f => f.Split("expired at").Length == 4, "three certificates have expired");
-
-        await follower.KillAsync();
-        follower.Start();
-
-        await FirstStepQueries.WaitForFindingsAsync(
-            exporter, f => f.Contains("is running but", StringComparison.Ordinal), "the member is running but does not serve clients");
-        FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Match("renew m? peer");
     }
 
     private static Task<EtcdCluster> StartWithPeerTlsAsync(TestCertificates authority)

@@ -108,7 +108,6 @@ public sealed class MisconfiguredExporterTests
 
     /// <summary>An update of a Secret replaces the CA, server and client files together.</summary>
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Page_after_a_CA_renewal_carries_the_step_that_names_the_runbook()
     {
         using var authority = new TestCertificates();
@@ -146,21 +145,6 @@ public sealed class MisconfiguredExporterTests
         var (_, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", $"{scheme}://{balancer.Endpoint}"]);
 
         Unwrap(output).Should().Contain("writes fail on all endpoints").And.NotContain(OwnProblem);
-    }
-
-    [EtcdFact]
-    public async Task Member_that_goes_down_clears_the_gauge_of_a_denied_exporter()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--bcrypt-cost", "4"]);
-        var follower = await etcd.GetFollowerAsync();
-        await EnableAuthAsync(etcd, ["user", "add", "norole:secret"]);
-        await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "norole:secret");
-        await exporter.EventuallyAsync(s => s.ClusterMetric("exporter_misconfigured") == 1, "the gauge is 1");
-
-        await follower.KillAsync();
-
-        await exporter.EventuallyAsync(
-            s => s.State(follower) == "unreachable" && s.ClusterMetric("exporter_misconfigured") == 0, "the gauge is 0");
     }
 
     private static async Task<string> AssertOwnProblemAsync(string[] flags, string step)

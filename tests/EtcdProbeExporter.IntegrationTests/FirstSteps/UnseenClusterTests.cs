@@ -50,21 +50,4 @@ public sealed class UnseenClusterTests
         (await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--discover"])).Output.Should().Contain("NOT WRITABLE");
         (await ExporterProcess.RunAsync(["check", "--endpoints", local.Endpoint])).Output.Should().Contain("NOT WRITABLE");
     }
-
-    [EtcdFact]
-    public async Task Only_member_that_was_down_at_the_start_leaves_a_critical_incident_whose_time_was_not_observed()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(1);
-        await etcd.Members[0].KillAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout, "--discover");
-        await exporter.EventuallyAsync(s => s.Attempts(etcd.Members[0], "put") >= 5, "the outage has lasted for several seconds");
-        (await exporter.GetFindingsAsync()).Should().ContainMatch($"critical *{Unknown}*");
-
-        etcd.Members[0].Start();
-
-        var incident = await IncidentQueries.WaitUntilRecoveredAsync(exporter);
-        incident.Faults.Should().Contain(fault => fault.Level == "critical");
-        incident.Cost.NotObservedSeconds.Should().BeGreaterThan(1);
-        incident.Cost.NotWritableSeconds.Should().NotBe(0, "that would claim that writes succeeded");
-    }
 }

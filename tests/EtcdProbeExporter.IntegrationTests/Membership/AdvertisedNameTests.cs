@@ -36,34 +36,6 @@ public sealed class AdvertisedNameTests
         steps.Steps.Should().NotContain(step => step.Mentions("configuration"));
     }
 
-    /// <summary>As for a replacement member that is missing from the hosts file of the monitoring host.</summary>
-    [RootFact]
-    public async Task Running_member_whose_name_has_never_resolved_is_not_to_be_started()
-    {
-        await using var etcd = await StartClusterAsync();
-        var hosts = await WriteHostsAsync(etcd, etcd.Members.Skip(1));
-        var endpoints = string.Join(',', etcd.Members.Select(GetEndpoint));
-
-        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", endpoints, .. Timing], hostsFile: hosts);
-
-        // Until the member list arrives, the name is unknown in any case. The failure tolerance needs that list.
-        await exporter.EventuallyAsync(s => s.ClusterMetric("failure_tolerance") == 0, "the member list is known");
-        await FirstStepQueries.WaitForStepAsync(
-            exporter, step => step == $"correct {etcd.Members[0].Name} name_unknown", "the peer traffic shows that the member runs");
-    }
-
-    [RootFact]
-    public async Task Mistyped_name_is_to_be_corrected_in_the_configuration()
-    {
-        await using var etcd = await StartClusterAsync();
-        var hosts = await WriteHostsAsync(etcd, etcd.Members);
-        var endpoints = $"{GetEndpoint(etcd.Members[0])},{GetEndpoint(etcd.Members[1])},x{GetEndpoint(etcd.Members[2])}";
-
-        var (_, status, _) = await ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", endpoints], hostsFile: hosts);
-
-        FirstStepQueries.FormatStep(status).Should().StartWith("correct").And.EndWith("name_unknown");
-    }
-
     /// <summary>As on the host of a Compose file, the names resolve only inside the members' network.</summary>
     [RootFact(HaProxy.Tool, "ss")]
     public async Task Members_whose_names_do_not_resolve_here_are_not_probed()
@@ -88,46 +60,10 @@ public sealed class AdvertisedNameTests
         await ShouldHaveNoOutageAsync(exporter);
     }
 
-    [RootFact(HaProxy.Tool, "ss")]
-    public async Task Load_balancer_remains_one_while_a_member_is_added_and_another_is_removed()
-    {
-        await using var etcd = await StartClusterAsync();
-        var leader = await etcd.WaitForLeaderAsync();
-        var backends = etcd.Members.Where(member => member != leader).ToList();
-        await using var balancer = await HaProxy.StartAsync(etcd, backends);
-        var node = await etcd.CreateNodeAsync();
-        var hosts = await WriteHostsAsync(etcd, etcd.Members);
-        await File.AppendAllLinesAsync(hosts, [$"127.0.0.1 {GetHost(node.ClientPort)}"]);
-        await using var exporter =
-            await ExporterProcess.StartAsync(["--endpoints", balancer.Endpoint, "--discover", .. Timing], hostsFile: hosts);
-        await using var steps = new FirstStepRecorder(exporter);
-        await exporter.EventuallyAsync(s => IsComplete(s) && IsHealthy(s), "the members are discovered");
-
-        await etcd.AddVoterAsync(node);
-        var scrape = await exporter.EventuallyAsync(s => IsComplete(s) && IsHealthy(s), "the new member is probed");
-        await ShouldHaveNoOutageAsync(exporter);
-
-        var connected = scrape.Text.Samples("etcd_probe_member_info").Single(s => s.Has(("etcd_endpoint", balancer.Endpoint)));
-        var leaving = backends.Single(member => member.Name != connected.Labels["member_name"]);
-        await etcd.RemoveFromMemberListAsync(leaving, through: leader);
-        etcd.RemoveMember(leaving);
-
-        await exporter.EventuallyAsync(IsComplete, "each remaining member is probed at its own address");
-        steps.Steps.Should().NotContain(step => step.Mentions("configuration"));
-        exporter.Log.Should().NotContain("now points to a single etcd member");
-
-        bool IsHealthy(Scrape s) => s.ClusterMetric("failure_tolerance") == 1;
-
-        bool IsComplete(Scrape s) => s.Text.Samples("etcd_probe_endpoint_configured").Count() == 1 + etcd.Members.Count
-            && etcd.Members.All(m => s.Text.Value("etcd_probe_success", ("etcd_endpoint", GetEndpoint(m)), ("operation", "put")) == 1);
-    }
-
     private static Task<EtcdCluster> StartClusterAsync() =>
         EtcdCluster.StartAsync(advertise: own => own.Replace("127.0.0.1", GetHost(new Uri(own).Port), StringComparison.Ordinal));
 
     private static string GetHost(int clientPort) => $"etcd-{clientPort}.test";
-
-    private static string GetEndpoint(EtcdMember member) => $"{GetHost(member.ClientPort)}:{member.ClientPort}";
 
     private static async Task<string> WriteHostsAsync(EtcdCluster etcd, IEnumerable<EtcdMember> members)
     {

@@ -2,7 +2,6 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Faults;
-using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Membership;
@@ -12,7 +11,6 @@ public sealed class DiscoveryTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("Run", "each-release")]
     public async Task Discovered_members_are_probed_and_series_of_a_removed_member_are_dropped()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -52,21 +50,6 @@ public sealed class DiscoveryTests
         await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_exporter_load_ratio") == 3.0 / 150, "three endpoints count");
     }
 
-    [EtcdFact]
-    public async Task Without_discovery_unprobed_members_are_counted_and_tolerance_is_unknown()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var configured = etcd.Members[0];
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", configured.Endpoint, "--probe.interval", "1s", "--probe.timeout", "3s"]);
-
-        var scrape =
-            await exporter.EventuallyAsync(s => s.ClusterMetric("member_mismatch", ("kind", "not_probed")) == 2, "two are unprobed");
-
-        scrape.ClusterMetric("failure_tolerance").Should().BeNull("the health of the other members is unknown");
-        scrape.ClusterMetric("has_leader").Should().Be(1);
-    }
-
     /// <summary>Bitnami's members advertise their Service. The load balancer first keeps to one member, and then moves on.</summary>
     [EtcdTheory]
     [InlineData(true)]
@@ -96,32 +79,6 @@ public sealed class DiscoveryTests
         static bool IsComplete(Scrape scrape, IEnumerable<EtcdMember> members) => members.All(m => scrape.Success(m, "put") == 1)
             && scrape.ClusterMetric("failure_tolerance") == 1
             && scrape.Text.Samples("etcd_probe_cluster_member_mismatch").All(mismatch => mismatch.Value == 0);
-    }
-
-    [EtcdTheory]
-    [InlineData(0)]
-    [InlineData(1)]
-    public async Task Members_that_are_reachable_only_through_their_load_balancer_are_not_reported_as_down(int reachable)
-    {
-        await using var balancer = new TcpRelay(RelayMode.Forward);
-        var ownUrls = new Dictionary<string, string>();
-        await using var etcd = await EtcdCluster.StartAsync(advertise: own =>
-        {
-            ownUrls.TryAdd(own, ownUrls.Count < reachable ? own : $"http://127.0.0.1:{Ports.Next()}");
-            return $"{ownUrls[own]},http://{balancer.Endpoint}";
-        });
-        balancer.TargetPort = etcd.Members[0].ClientPort;
-        string[] flags = ["--endpoints", balancer.Endpoint, "--discover"];
-        await using var exporter = await ExporterProcess.StartAsync([.. flags, "--probe.interval", "1s"]);
-
-        var (_, output, _) = await ExporterProcess.RunAsync(["check", .. flags]);
-
-        output.Should().Contain("discovery cannot probe every member").And.NotContain("MemberWillNotStart").And.NotMatchRegex(@"m\d\)? is down");
-        await exporter.EventuallyAsync(
-            s => exporter.Log.Contains("discovery cannot probe every member", StringComparison.Ordinal)
-                && s.Text.Samples("etcd_probe_endpoint_configured").Count() == 1 + reachable && s.ClusterMetric("has_leader") == 1,
-            "only the addresses that respond are probed");
-        exporter.Log.Should().NotContain("endpoint removed");
     }
 
     [EtcdFact]

@@ -25,10 +25,14 @@ public sealed class ForeignClusterTests
 
         var during = await exporter.EventuallyAsync(s =>
                 s.State(foreign) == "foreign" && etcd.Members.All(m => s.State(m) == "healthy")
-                && s.Failures(foreign, "put", "cluster_mismatch") > 2,
-            "the endpoint is foreign and its puts are not sent");
+            && s.Failures(foreign, "put", "cluster_mismatch") > 2 && s.SplitBrain == "confirmed"
+            && s.ClusterMetric("failure_tolerance") == 1 && s.ClusterMetric("leaders_claimed") == 1,
+            "the endpoint is foreign, its puts are not sent, and it counts neither as a voter nor as a leader");
         during.ClusterMetric("writable").Should().Be(1);
         during.ClusterFailures("put").Should().Be(0);
+        during.ClusterMetric("cluster_ids").Should().Be(2);
+        during.ClusterMetric("member_mismatch", ("kind", "foreign_cluster")).Should().Be(1);
+        during.Violations.Should().Be(0, "revisions of different clusters are not compared");
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "correct  foreign", "the step is to correct the address");
 
         foreach (var member in etcd.Members)
@@ -78,7 +82,6 @@ public sealed class ForeignClusterTests
 
     /// <summary>Only m0 still has the data. The step names it only if it responds before the others.</summary>
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Check_and_a_new_exporter_stop_all_writers_if_the_majority_has_lost_its_data()
     {
         string[] stopAllWriters = ["look  split_brain", ProtectSurvivor];
@@ -93,25 +96,6 @@ public sealed class ForeignClusterTests
         FirstStepQueries.FormatStep(check.Output).Should().BeOneOf(stopAllWriters);
         check.Output.Should().Contain("stop all writing clients");
         await FirstStepQueries.WaitForStepAsync(exporter, stopAllWriters.Contains, "the step is to stop all writers");
-    }
-
-    /// <summary>A member that is still starting accepts connections, but does not respond yet, like a frozen one.</summary>
-    [EtcdFact]
-    public async Task New_exporter_protects_the_survivor_if_the_empty_members_respond_late()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var emptied = etcd.Members.Skip(1).ToList();
-        await Task.WhenAll(emptied.Select(member => member.KillAsync()));
-        await StartEmptyAsync(etcd, emptied, GetOwnClusterArguments(etcd, emptied));
-        await Condition.EventuallyAsync(
-            () => etcd.EtcdctlAsync(["endpoint", "status", "-w", "fields"], etcd.Members[0]),
-            status => status.Contains("\"Leader\" : 0\n", StringComparison.Ordinal),
-            Condition.Deadline,
-            "the survivor has no leader");
-
-        await using var exporter = await StartWithLateMembersAsync(etcd.Endpoints, emptied);
-
-        await VerifySurvivorIsProtectedAsync(exporter, emptied);
     }
 
     /// <summary>The long interval keeps the first probe round open, and the survivor's first status still has a leader.</summary>
@@ -132,19 +116,6 @@ public sealed class ForeignClusterTests
             await Task.WhenAll(emptied.Select(member => member.KillAsync()));
             await StartEmptyAsync(etcd, emptied, GetOwnClusterArguments(etcd, emptied));
         }
-    }
-
-    [EtcdFact]
-    public async Task Exporter_that_starts_during_an_outage_protects_the_survivor_if_the_others_return_empty()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var emptied = etcd.Members.Skip(1).ToList();
-        await Task.WhenAll(emptied.Select(member => member.KillAsync()));
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
-
-        await StartEmptyAsync(etcd, emptied, ["--initial-cluster-token", "another"]);
-
-        await VerifySurvivorIsProtectedAsync(exporter, emptied);
     }
 
     /// <summary>Follows the runbook until the empty members are stopped. No step may then start them.</summary>

@@ -43,6 +43,12 @@ public sealed class LearnerTests
 
         (await ReadCountersAsync(learner)).Should().Equal(before);
         waited.State(learner).Should().Be("learner");
+        GetGatewaySuccess(waited).Should().BeNull();
+        if (!usesPassword) // A learner rejects logins.
+        {
+            (waited.Success(learner, "get_local"), waited.Success(learner, "status")).Should().Be((1, 1));
+            waited.Text.Value("etcd_probe_member_is_learner", ("etcd_endpoint", learner.Endpoint)).Should().Be(1);
+        }
 
         await learner.KillAsync();
         await exporter.EventuallyAsync(s => s.State(learner) == "unreachable", "the learner is reported as down");
@@ -52,7 +58,11 @@ public sealed class LearnerTests
         await etcd.WaitForEtcdctlAsync([.. login, "member", "promote", learner.MemberId!]);
         string[] operations = ["put", "get", "get_local", "status", "watch", "lease"];
         await exporter.EventuallyAsync(
-            s => s.State(learner) == "healthy" && operations.All(operation => s.Success(learner, operation) == 1), "every probe succeeds");
+            s => s.State(learner) == "healthy" && operations.All(operation => s.Success(learner, operation) == 1)
+                && GetGatewaySuccess(s) == 1,
+            "every probe succeeds");
+
+        double? GetGatewaySuccess(Scrape s) => s.Text.Value("etcd_probe_json_gateway_success", ("etcd_endpoint", learner.Endpoint));
 
         async Task<Scrape> WaitForIntervalsAsync(int count)
         {

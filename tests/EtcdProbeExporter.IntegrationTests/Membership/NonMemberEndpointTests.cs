@@ -46,7 +46,6 @@ public sealed class NonMemberEndpointTests
     }
 
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Grpc_proxy_alongside_members_does_not_affect_cluster_metrics()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -72,7 +71,6 @@ public sealed class NonMemberEndpointTests
     }
 
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Gateway_responses_are_attributed_to_the_connected_member()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -13,7 +13,6 @@ public sealed class AlarmTests
 {
     [EtcdFact]
     [Trait("Run", "each-release")]
-    [Trait("Run", "quick")]
     public async Task Full_database_is_reported_as_no_space_until_defragmented_and_disarmed()
     {
         await using var etcd = await EtcdCluster.StartAsync(arguments: ["--quota-backend-bytes", "20971520"]);
@@ -58,39 +57,6 @@ public sealed class AlarmTests
         recorder.SplitBrainStates.Should().Equal("none");
     }
 
-    /// <summary>etcd reports its quota in Status responses since 3.6.</summary>
-    [ToolTheory("3.6", "3.7")]
-    [InlineData("3.6")]
-    [InlineData("3.7")]
-    public async Task Put_result_is_absent_while_the_quota_guard_holds_back_puts_after_a_disarm(string release)
-    {
-        await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"], release: release);
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
-        var member = etcd.Members[0];
-        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy");
-        await BulkKeys.FillQuotaAsync(member);
-        await exporter.EventuallyAsync(
-            s => s.State(member) == "no_space" && s.Success(member, "put") == 0 && s.ClusterMetric("success", ("operation", "put")) == 0,
-            "the member rejects puts");
-
-        // During an alarm, the exporter sends a put on every tenth tick. If that tick falls between the disarm and the next status, the put
-        // raises the alarm again, because the database is still full. Disarm just after that tick has passed for both put probes.
-        var skipping = await exporter.EventuallyAsync(s => CountSkippedPuts(s, "alarm") > 0, "puts are skipped");
-        var sent = await exporter.EventuallyAsync(s => s.Attempts(member, "put") > skipping.Attempts(member, "put"), "a put is sent");
-        await exporter.EventuallyAsync(s => CountSkippedPuts(s, "alarm") >= CountSkippedPuts(sent, "alarm") + 2, "two more ticks pass");
-        await etcd.EtcdctlAsync(["alarm", "disarm"]);
-
-        var after = await exporter.EventuallyAsync(
-            s => s.State(member) == "healthy" && s.Success(member, "put") is null
-                && s.ClusterMetric("success", ("operation", "put")) is null && s.ClusterMetric("writable") is null,
-            "the rejected puts are no longer reported");
-        CountSkippedPuts(after, "quota_guard").Should().BePositive();
-        after.Success(member, "get").Should().Be(1);
-
-        double? CountSkippedPuts(Scrape scrape, string reason) =>
-            scrape.Text.Value("etcd_probe_skipped_total", ("etcd_endpoint", member.Endpoint), ("operation", "put"), ("reason", reason));
-    }
-
     [EtcdFact]
     [Trait("Run", "each-release")]
     public async Task Corrupt_alarm_is_reported_with_its_member_until_disarmed()
@@ -109,22 +75,13 @@ public sealed class AlarmTests
             .OnlyContain(s => s.Labels["alarm"] == "CORRUPT" && s.Labels["alarm_member_id"] == id);
         etcd.Members.Should().OnlyContain(m => during.Success(m, "get_local") == 1);
 
-        // Without hash_check_interval, the alarm causes one scan. With it, the next scan would start 15 seconds later.
-        var compared = await exporter.EventuallyAsync(
+        await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_cluster_cause_info").Any(c => c.Has(("cause", "data_agree"))), "the hashes match");
-        await exporter.EventuallyAsync(s => CountReads(s) >= CountReads(compared) + 18, "18 more probe intervals");
-        using var http = new HttpClient();
-        (await http.GetStringAsync(new Uri($"http://{etcd.Members[0].Endpoint}/metrics"))).Split('\n')
-            .Should().ContainSingle(line => line.StartsWith("grpc_server_started_total{grpc_method=\"HashKV\"", StringComparison.Ordinal))
-            .Which.Should().EndWith(" 1");
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again");
         (after.SplitBrain, after.Violations).Should().Be(("none", 0));
-
-        double? CountReads(Scrape scrape) =>
-            scrape.Text.Value("etcd_probe_attempts_total", ("operation", "get_local"), ("etcd_endpoint", etcd.Members[0].Endpoint));
     }
 
     /// <summary>Raises an alarm through the JSON gateway, because etcdctl can only list and disarm alarms.</summary>

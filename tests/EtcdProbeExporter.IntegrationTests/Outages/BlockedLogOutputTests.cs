@@ -5,7 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Outages;
 
 /// <summary>Tests a member whose log output is no longer read. When it next logs a slow read, its linearizable read loop blocks.</summary>
-[Trait("Run", "each-release")]
 public sealed class BlockedLogOutputTests
 {
     [EtcdTheory]

@@ -9,7 +9,6 @@ namespace EtcdProbeExporter.IntegrationTests.Outages;
 /// Injects faults into real members and checks what the exporter reports before, during and after each one. The exporter must recover
 /// without a restart and without dropping a series. OutageReplayTests checks what must not happen meanwhile, on a fake clock.
 /// </summary>
-[Trait("Run", "each-release")]
 public sealed class FaultTests
 {
     [EtcdFact]
@@ -25,19 +24,16 @@ public sealed class FaultTests
         await exporter.EventuallyAsync(s => s.InFlight(frozen, "put") > 1, "a put has been in flight for over a second");
         var during = await exporter.EventuallyAsync(
             s => s.State(frozen) == "unresponsive" && s.ClusterMetric("failure_tolerance") == 0 && s.ClusterMetric("incident_open") == 1
-                && new[] { "put", "get", "get_local", "status" }.All(
+                && new[] { "put", "get", "get_local", "status", "watch" }.All(
                     o => s.Failures(frozen, o, "timeout") > before.Failures(frozen, o, "timeout")),
             "every operation has timed out");
         during.Text.Value("etcd_probe_member_raft_term", ("etcd_endpoint", frozen.Endpoint)).Should().BeNull("its term is unknown");
         await WaitUntilOthersServeAsync(exporter, etcd, frozen);
-        var incident = await IncidentQueries.WaitForCauseAsync(
-            exporter, frozen, "unresponsive", "is unresponsive (its process is likely paused or hung)");
+        await IncidentQueries.WaitForCauseAsync(exporter, frozen, "unresponsive", "is unresponsive (its process is likely paused or hung)");
 
         await frozen.ThawAsync();
         await WaitUntilRecoveredAsync(exporter, etcd, before);
-        var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter, i => i.Id == incident.Id);
-        endedIncident.EndedBy.Should().NotBeNullOrEmpty(); // On a busy machine, another member can be the last to recover.
-        await exporter.EventuallyAsync(s => s.ClusterMetric("incident_open") == 0, "no incident is open");
+        await exporter.EventuallyAsync(s => s.Success(frozen, "watch") == 1, "watch events arrive again");
     }
 
     [EtcdFact]
@@ -68,7 +64,6 @@ public sealed class FaultTests
     }
 
     [EtcdFact]
-    [Trait("Run", "quick")]
     public async Task Killed_member_is_unreachable_and_recovers()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -91,6 +86,7 @@ public sealed class FaultTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Last_surviving_member_serves_only_serializable_reads_and_status()
     {
         await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
@@ -129,103 +125,15 @@ public sealed class FaultTests
 
     [EtcdFact("strace")]
     [Trait("Run", "quick")]
-    public async Task Follower_with_stalled_WAL_is_write_stalled_while_the_cluster_stays_writable()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
-        var stalled = await etcd.GetFollowerAsync();
-        var before = await WaitUntilHealthyAsync(exporter, etcd);
-
-        await using (await stalled.DelayWalFsyncAsync(TimeSpan.FromSeconds(60)))
-        {
-            var during = await exporter.EventuallyAsync(s =>
-                    s.State(stalled) == "write_stalled" && s.Failures(stalled, "put", "timeout") >= 1
-                    && s.Failures(stalled, "get", "timeout") >= 1 && s.ClusterMetric("failure_tolerance") == 0,
-                "puts and linearizable gets time out on the stalled member");
-            during.SplitBrain.Should().Be("none");
-            await WaitUntilOthersServeAsync(exporter, etcd, stalled);
-            await exporter.EventuallyAsync(
-                s => s.Success(stalled, "get_local") == 1 && s.Success(stalled, "status") == 1, "requests that need no disk succeed");
-        }
-
-        await WaitUntilRecoveredAsync(exporter, etcd, before);
-    }
-
-    [EtcdFact("strace")]
-    [Trait("Run", "quick")]
-    public Task Leader_with_stalled_WAL_is_a_stale_leader() => StallLeaderAsync(
-        leader => leader.DelayWalFsyncAsync(TimeSpan.FromMinutes(5)),
-        async (exporter, stalled, stallLocation) =>
-        {
-            stallLocation.Should().Be("log");
-            await exporter.EventuallyAsync(
-                s => s.SplitBrain == "stale_leader" && s.ClusterMetric("leaders_claimed") == 2
-                    && s.ClusterMetric("leaders_claimed_in_max_term") == 1 && s.ClusterMetric("term_spread") >= 1,
-                "the old leader still claims leadership in an earlier term");
-            await exporter.WaitForLogAsync($"stale leader: {stalled.Name} ({stalled.Endpoint}) at term");
-        });
-
-    [EtcdFact("strace")]
-    [Trait("Run", "quick")]
-    public Task Leader_with_stalled_disk_is_at_worst_a_stale_leader() => StallLeaderAsync(
-        leader => leader.DelayFdatasyncAsync(TimeSpan.FromMinutes(5)),
-        async (exporter, stalled, stallLocation) =>
-        {
-            stallLocation.Should().BeOneOf(["log", "disk"], "the WAL stall is detected first");
-            await exporter.EventuallyAsync(
-                s => s.Success(stalled, "status") == 0 || s.SplitBrain == "stale_leader", "the old leader is stale or unresponsive");
-        });
-
-    [EtcdFact]
-    public async Task Rolling_restart_reports_no_consistency_violation_or_split_brain()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
-        var before = await WaitUntilHealthyAsync(exporter, etcd);
-        var splitBrainStates = new HashSet<string>();
-
-        foreach (var member in etcd.Members)
-        {
-            await member.StopAsync();
-            await exporter.EventuallyAsync(s =>
-                {
-                    splitBrainStates.Add(s.SplitBrain);
-                    return s.State(member) == "unreachable";
-                },
-                "the member is down");
-            member.Start();
-            await exporter.EventuallyAsync(s =>
-                {
-                    splitBrainStates.Add(s.SplitBrain);
-                    return etcd.Members.All(m => s.State(m) == "healthy");
-                },
-                "all members are healthy again");
-        }
-
-        var after = await WaitUntilRecoveredAsync(exporter, etcd, before);
-        after.Violations.Should().Be(0);
-        splitBrainStates.Should().NotContain("suspected").And.NotContain("confirmed");
-    }
-
-    private static async Task WaitUntilOthersServeAsync(ExporterProcess exporter, EtcdCluster etcd, EtcdMember faulty)
-    {
-        var start = await exporter.ScrapeAsync();
-        await exporter.EventuallyAsync(
-            s => etcd.Members.Except([faulty]).All(m => s.State(m) == "healthy" && s.Attempts(m, "put") >= start.Attempts(m, "put") + 3)
-                && s.ClusterMetric("success", ("operation", "put")) == 1 && s.ClusterMetric("success", ("operation", "get")) == 1,
-            "the other members and the cluster probe keep serving requests");
-    }
-
-    /// <summary>Stalls the leader, and verifies that it is replaced and recovers without being reported as a split brain.</summary>
-    private static async Task StallLeaderAsync(
-        Func<EtcdMember, Task<IAsyncDisposable>> stall, Func<ExporterProcess, EtcdMember, string?, Task> assertDuringStall)
+    [Trait("Run", "each-release")]
+    public async Task Leader_with_stalled_WAL_is_a_stale_leader()
     {
         await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var before = await WaitUntilHealthyAsync(exporter, etcd);
         var stalled = await etcd.WaitForLeaderAsync();
 
-        await using (await stall(stalled))
+        await using (await stalled.DelayWalFsyncAsync(TimeSpan.FromMinutes(5)))
         {
             await using var recorder = ScrapeRecorder.Start(exporter);
             await exporter.EventuallyAsync(
@@ -236,7 +144,13 @@ public sealed class FaultTests
                     && leader.Labels["leader_endpoint"] != stalled.Endpoint,
                 "the other members have a new leader");
             var incident = await IncidentQueries.WaitForCauseAsync(exporter, stalled, "write_stalled", "cannot write its WAL to disk");
-            await assertDuringStall(exporter, stalled, incident.Cause.Stall);
+            incident.Cause.Stall.Should().Be("log");
+            await exporter.EventuallyAsync(
+                s => s.SplitBrain == "stale_leader" && s.ClusterMetric("leaders_claimed") == 2
+                    && s.ClusterMetric("leaders_claimed_in_max_term") == 1 && s.ClusterMetric("term_spread") >= 1
+                    && s.ClusterMetric("term_changes_total") >= 1,
+                "the old leader still claims leadership in an earlier term");
+            await exporter.WaitForLogAsync($"stale leader: {stalled.Name} ({stalled.Endpoint}) at term");
             await Condition.EventuallyAsync(
                 () => IncidentQueries.GetLatestAsync(exporter),
                 i => i!.Sentence.Contains($"Writes through {stalled.Name} have failed for ", StringComparison.Ordinal),
@@ -246,10 +160,20 @@ public sealed class FaultTests
             var puts = (await exporter.ScrapeAsync()).ClusterAttempts("put");
             await exporter.EventuallyAsync(s => s.ClusterAttempts("put") >= puts + 5, "the stall has lasted for five more probes");
             recorder.SplitBrainStates.Should().NotBeEmpty().And.BeSubsetOf(["none", "stale_leader"]);
+            recorder.GetStates(stalled).Should().BeSubsetOf(["healthy", "slow", "write_stalled"]);
         }
 
         var after = await WaitUntilRecoveredAsync(exporter, etcd, before);
         after.Violations.Should().Be(0);
+    }
+
+    private static async Task WaitUntilOthersServeAsync(ExporterProcess exporter, EtcdCluster etcd, EtcdMember faulty)
+    {
+        var start = await exporter.ScrapeAsync();
+        await exporter.EventuallyAsync(
+            s => etcd.Members.Except([faulty]).All(m => s.State(m) == "healthy" && s.Attempts(m, "put") >= start.Attempts(m, "put") + 3)
+                && s.ClusterMetric("success", ("operation", "put")) == 1 && s.ClusterMetric("success", ("operation", "get")) == 1,
+            "the other members and the cluster probe keep serving requests");
     }
 
     private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>

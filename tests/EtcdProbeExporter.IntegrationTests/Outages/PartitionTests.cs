@@ -9,10 +9,10 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Outages;
 
 /// <summary>Tests network partitions between members while clients can still reach every member.</summary>
-[Trait("Run", "each-release")]
 public sealed class PartitionTests
 {
     [RootFact("ip", "nft")]
+    [Trait("Run", "each-release")]
     public async Task Partitioned_leader_is_never_reported_as_split_brain()
     {
         await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true, testsElections: true);

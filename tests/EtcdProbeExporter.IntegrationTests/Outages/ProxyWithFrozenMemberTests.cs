@@ -6,7 +6,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Outages;
 
-[Trait("Run", "each-release")]
 public sealed class ProxyWithFrozenMemberTests
 {
     [EtcdFact]

@@ -5,7 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests how snapshots saved by etcdctl are reported in the metrics, the findings and the output of check.</summary>
-[Trait("Run", "each-release")]
 public sealed class BackupTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("backups-").FullName;

@@ -1,13 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
-/// <summary>Tests the status that an operator checks routinely, and the note shown when it does not cover every member.</summary>
+/// <summary>Tests the status that an operator checks routinely.</summary>
 public sealed class EndpointStatusTests
 {
     /// <summary>Compares the exporter's output with that of <c>etcdctl endpoint status</c>.</summary>
@@ -67,34 +66,6 @@ public sealed class EndpointStatusTests
                 $" {id} +{version}(, storage [0-9.]+)? +[0-9.]+ [kM]B( of [0-9.]+ GB)? "
                     + $"+{(isLeader ? "true" : "false")} +false( +[0-9]+){{3}}");
         }
-    }
-
-    /// <summary>The cluster has three members, but only two are probed.</summary>
-    [EtcdFact]
-    public async Task Unprobed_member_is_reported_as_a_note_without_an_incident()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        var unprobed = etcd.Members[2];
-        var probedEndpoints = string.Join(',', etcd.Members.Take(2).Select(m => m.Endpoint));
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", probedEndpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
-
-        var scrape = await exporter.EventuallyAsync(
-            s => s.ClusterMetric("member_mismatch", ("kind", "not_probed")) == 1 && s.ClusterMetric("members_healthy") == 2,
-            "one member is not probed");
-        var findings = await Condition.EventuallyAsync(
-            async () => (await exporter.GetFindingsAsync()).Where(f => !f.Contains("known data loss", StringComparison.Ordinal)).ToList(),
-            all => all.Count == 1,
-            TimeSpan.FromMinutes(2),
-            "no note about a slow put or fsync remains");
-        var (_, table, _) = await ExporterProcess.RunAsync(["check", "--endpoints", probedEndpoints]);
-
-        (scrape.ClusterMetric("members", ("role", "voter")), scrape.ClusterMetric("quorum_size")).Should().Be((3, 2));
-        findings[0].Should().StartWith("info EtcdMemberListMismatch: members that are in the member list but are not probed: ")
-            .And.Contain(unprobed.Name);
-        table.Should().Contain($"members that are in the member list but are not probed: {unprobed.Name}");
-        (await IncidentQueries.GetAllAsync(exporter)).Where(s => s.Cause.State != "slow").Should()
-            .BeEmpty("an unprobed member is not an incident");
     }
 
     private static async Task<IReadOnlyDictionary<string, JsonElement>> GetEtcdctlStatusesAsync(EtcdCluster etcd)

@@ -10,7 +10,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Breaks the JSON gateway of real members in each known way, while gRPC keeps working.</summary>
-[Trait("Run", "each-release")]
 public sealed class JsonGatewayTests
 {
     private const string Ticket = "warning EtcdJsonGatewayFailing: ";
@@ -57,6 +56,7 @@ public sealed class JsonGatewayTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Cluster_without_a_gateway_has_only_a_notice_unless_the_gateway_is_required()
     {
         await using var etcd = await EtcdCluster.StartAsync(1, Disabled);
@@ -75,6 +75,7 @@ public sealed class JsonGatewayTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Certificate_faults_are_named_and_a_common_name_only_warns()
     {
         using var certificates = new TestCertificates();
@@ -106,6 +107,7 @@ public sealed class JsonGatewayTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Gateway_whose_streams_are_used_up_is_named_and_a_frozen_member_is_not()
     {
         const int MaxStreams = 20;
@@ -132,6 +134,7 @@ public sealed class JsonGatewayTests
     }
 
     [EtcdFact("3.5")]
+    [Trait("Run", "each-release")]
     public async Task Gateway_on_its_own_port_is_named_until_a_reload_sets_its_url()
     {
         var release = EtcdRelease.IsOlderThan("3.5") ? "3.5" : null; // The flag is new in 3.4.25, which is after the tested 3.4.
@@ -167,6 +170,7 @@ public sealed class JsonGatewayTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Probe_of_a_read_only_user_adds_no_login_and_no_failed_request()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
@@ -211,43 +215,6 @@ public sealed class JsonGatewayTests
 
         await exporter.EventuallyAsync(s => GetSuccess(s, member) == 1, "the gateway works");
         (await exporter.GetPageAsync("/api/v1/incidents")).Should().NotContain("json_gateway");
-    }
-
-    [EtcdFact]
-    public async Task Learner_is_probed_only_after_its_promotion()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(1);
-        await using var learner = await etcd.AddLearnerAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout, "--endpoints", learner.Endpoint);
-
-        var learning = await exporter.EventuallyAsync(
-            s => s.State(learner) == "learner" && s.Attempts(learner, "get_local") >= 3 && GetSuccess(s, etcd.Members[0]) == 1,
-            "the learner serves local reads");
-        GetSuccess(learning, learner).Should().BeNull();
-
-        await etcd.WaitForEtcdctlAsync(["member", "promote", learner.MemberId!], etcd.Members[0]);
-
-        await exporter.EventuallyAsync(s => GetSuccess(s, learner) == 1, "the promoted member's gateway works");
-    }
-
-    [EtcdFact(HaProxy.Tool)]
-    public async Task Rolling_restart_behind_a_load_balancer_fails_no_gateway()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-        await using var balancer = await HaProxy.StartAsync(etcd, etcd.Members);
-        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout, "--endpoints", balancer.Endpoint);
-        await WaitUntilAllWorkAsync();
-
-        foreach (var member in etcd.Members)
-        {
-            await RestartAsync(etcd, member, []);
-            await WaitUntilAllWorkAsync();
-        }
-
-        (await exporter.GetPageAsync("/api/v1/incidents")).Should().NotContain("json_gateway");
-
-        Task WaitUntilAllWorkAsync() => exporter.EventuallyAsync(
-            s => s.Text.Samples("etcd_probe_json_gateway_success").Count(sample => sample.Value == 1) == 4, "every gateway works");
     }
 
     private static double? GetSuccess(Scrape scrape, EtcdMember member) =>

@@ -12,6 +12,7 @@ namespace EtcdProbeExporter.IntegrationTests.Probing;
 public sealed class JsonGatewayTokenTests
 {
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Member_on_which_the_token_has_expired_has_a_working_gateway()
     {
         await using var etcd = await EtcdCluster.StartAsync(2, ["--auth-token-ttl=8"]);

@@ -10,7 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Probing;
 public sealed class LeaseShutdownTests
 {
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Shutdown_revokes_all_leases()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -7,7 +7,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests the lease that the exporter holds through each endpoint, against real members.</summary>
-[Trait("Run", "each-release")]
 public sealed class LeaseTests
 {
     /// <summary>A follower forwards lease renewals to the leader over HTTP, whereas writes use the raft streams.</summary>
@@ -43,6 +42,7 @@ public sealed class LeaseTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
+    [Trait("Run", "each-release")]
     public async Task Revoked_leases_are_reported_as_ended_early_and_replaced()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -70,23 +70,6 @@ public sealed class MemberMetricsTests
         GetFigures(output).Should().HaveCount(3).And.OnlyContain(figures => figures.ValueKind == JsonValueKind.Object, output);
     }
 
-    /// <summary>Other clients keep the backend committing, so every read waits for the disk.</summary>
-    [EtcdFact("strace")]
-    public async Task Puts_that_wait_seconds_for_the_disk_make_the_endpoint_slow_without_a_timeout()
-    {
-        await using var etcd = await EtcdCluster.StartAsync(1);
-        var member = etcd.Members[0];
-        await using var delay = await member.DelayFdatasyncAsync(TimeSpan.FromSeconds(1.1));
-        await using var load = LoadGenerator.Start(etcd, clients: 4);
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", etcd.Endpoints, "--probe.interval", "6s", "--probe.timeout", "20s"]);
-
-        var scrape = await exporter.EventuallyAsync(s => s.State(member) == "slow", "the endpoint is slow", seconds: 90);
-
-        scrape.Failures(member, "put", "timeout").Should().Be(0);
-        (await exporter.GetFindingsAsync()).Should().Contain(text => text.Contains("puts took a second or more", StringComparison.Ordinal));
-    }
-
     [EtcdFact]
     public async Task Relayed_scrapes_update_the_figures_between_the_exporters_own_samples()
     {

@@ -10,7 +10,6 @@ using EtcdProbeExporter.Probing.Quota;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests that the probes do not fill the database of a cluster that is not compacted.</summary>
-[Trait("Run", "each-release")]
 public sealed class PausedPutsTests
 {
     private const string Notice = "info EtcdDatabaseQuotaLow: etcd is not being compacted";
@@ -18,6 +17,7 @@ public sealed class PausedPutsTests
     private static readonly string[] SmallQuota = ["--quota-backend-bytes=4194304"];
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Puts_pause_above_a_tenth_of_the_quota_and_resume_after_a_compaction()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1, SmallQuota);
@@ -52,6 +52,7 @@ public sealed class PausedPutsTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Running_exporter_with_a_role_for_only_the_prefix_pauses_its_own_puts()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1, SmallQuota);
@@ -103,6 +104,7 @@ public sealed class PausedPutsTests
     }
 
     [EtcdFact]
+    [Trait("Run", "each-release")]
     public async Task Write_guard_and_upgrade_check_know_the_quota()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);

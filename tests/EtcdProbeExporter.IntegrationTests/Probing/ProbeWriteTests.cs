@@ -63,7 +63,6 @@ public sealed class ProbeWriteTests
     }
 
     [EtcdFact]
-    [Trait("Run", "each-release")]
     public async Task Each_interval_costs_one_proposal_per_endpoint_and_one_for_the_cluster()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -8,7 +8,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests large reads that share a low-bandwidth connection with a watch, as those of a Kubernetes API server do.</summary>
-[Trait("Run", "each-release")]
 public sealed class StarvedWatchTests
 {
     private const string DelayMetric = "etcd_probe_endpoint_watch_delay_beside_reads_seconds";

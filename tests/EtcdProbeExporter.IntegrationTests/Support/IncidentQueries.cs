@@ -38,16 +38,6 @@ internal static class IncidentQueries
     public static async Task<Incident> WaitUntilEndedAsync(ExporterProcess exporter) => (await Condition.EventuallyAsync(
         () => GetLatestAsync(exporter), i => i is { Ended: not null }, EndDeadline, "the incident has ended"))!;
 
-    /// <summary>Waits until a matching incident has ended, and returns it. A busy machine can open other incidents.</summary>
-    public static async Task<Incident> WaitUntilEndedAsync(ExporterProcess exporter, Func<Incident, bool> predicate)
-    {
-        var incidents = await Condition.EventuallyAsync(
-            () => GetAllAsync(exporter), all => all.Any(IsEndedMatch), EndDeadline, "the incident has ended");
-        return incidents.First(IsEndedMatch);
-
-        bool IsEndedMatch(Incident incident) => incident.Ended is not null && predicate(incident);
-    }
-
     public static async Task<IReadOnlyList<Incident>> GetAllAsync(ExporterProcess exporter)
     {
         using var response = await exporter.GetAsync("/api/v1/incidents");

@@ -26,9 +26,9 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
     [
         nameof(PromtoolVariantTests), nameof(PromtoolRuleTests), nameof(PagingScorecardTests), nameof(OpenShiftChartTests),
         nameof(DemoTests), nameof(RunbookConnectionTests), nameof(RunbookSplitBrainTests),
-        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(AlertAgreementTests), nameof(RestoreTests),
+        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(RestoreTests),
         nameof(SecuredRecoveryTests), nameof(FaultTests), nameof(RunbookRemediationTests), nameof(RunbookRestoreTests),
-        nameof(LongTermAlertingTests), nameof(SlowDiskTests), nameof(PersistentSlowDiskTests), nameof(MemberMetricsTests),
+        nameof(LongTermAlertingTests), nameof(PersistentSlowDiskTests), nameof(MemberMetricsTests),
         nameof(SecuredClusterTests), nameof(AlarmTests), nameof(LivenessTests), nameof(RunbookMemberTests), nameof(SecretRotationTests),
         nameof(StarvedWatchTests), nameof(CorruptionTests), nameof(MembershipTests), nameof(UpgradeTests), nameof(ProxyOutageTests),
         nameof(ChartTests), nameof(IncidentTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(WatchTests),

@@ -23,6 +23,7 @@ public sealed class ClusterHistoryTests
     [InlineData("hhh --- ccc ooo", 1)]
     [InlineData("hhh fff ccc ooo", 1)]
     [InlineData("hhh fff ooo", 1)]
+    [InlineData("h - o o", 1)]
     [InlineData("h - s s s", 0)]
     [InlineData("h - n n n", 1)]
     public void New_cluster_ID_is_a_rollback_only_if_the_same_addresses_return_empty(string steps, int rollbacks) =>
@@ -57,6 +58,17 @@ public sealed class ClusterHistoryTests
         incident.Reload();
 
         incident.Run("h - e").State.RollbackCount.Should().Be(1);
+    }
+
+    [Fact]
+    public void Total_outage_keeps_the_last_known_membership_and_reports_quorum_loss()
+    {
+        var diagnosis = new DataIncident().Run("hhh --- ---");
+
+        var view = diagnosis.State.View;
+        (view.FailureTolerance, view.QuorumSize, view.RespondingVoterCount, view.HasLeader).Should().Be((-2, 2, 0, false));
+        diagnosis.Findings.Select(finding => finding.Text).Should()
+            .ContainMatch("*0 of 3 voting members respond, and quorum requires 2. It needs 2 of m1 (down), m2 (down), m3 (down)*");
     }
 
     private static List<string> Run(string[] steps, int reloadBefore)

@@ -34,14 +34,14 @@ public sealed class LeaderlessRankingTests
     {
         var only = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 0), 1, (ProbeOperation.Put, FailureReason.NoLeader, "no leader"));
         var state = TestClusters.CreateState(
-            [only with { Members = [.. only.Members!, new ClusterMember(2, "", [], false)] }],
+            [only with { Members = [.. only.Members!, new ClusterMember(0xabc123, "", [], false)] }],
             writable: false,
             clusterFailure: FailureReason.NoLeader);
 
         var step = Diagnosis.Diagnose(state).FirstStep!;
 
         (step.Cause.Name, step.Action).Should().Be(("never_started", RemediationAction.Start));
-        step.Text.Should().NotContainEquivalentOf("remov");
+        step.Text.Should().Contain("abc123", "a member has no name until it starts").And.NotContainEquivalentOf("remov");
     }
 
     private static ClusterState WithExpiredPeerCertificates(ClusterState state)

@@ -71,6 +71,14 @@ public sealed class RankingTests
             .Should().Be(OtherFollower);
 
     [Fact]
+    public void Member_that_is_down_precedes_one_that_has_been_frozen_for_longer()
+    {
+        var frozen = CreateFault(ProcessCauses.ProcessHung, Follower) with { Age = TimeSpan.FromMinutes(1) };
+
+        GetFirstEndpoint(frozen, CreateFault(ProcessCauses.Down, OtherFollower)).Should().Be(OtherFollower);
+    }
+
+    [Fact]
     public void Past_consistency_violation_precedes_a_critical_fault()
     {
         var violation = CreateFault(ConsistencyFindings.ConsistencyViolated, OtherFollower) with { IsFault = false };

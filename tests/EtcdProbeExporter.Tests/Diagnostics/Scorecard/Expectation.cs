@@ -2,6 +2,8 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.FaultInjection.Exporters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.SplitBrain;
 using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Tests.Incidents;
 using static EtcdProbeExporter.Tests.Diagnostics.Scorecard.Replay;
@@ -73,7 +75,27 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
         "a signal has moved",
         e => e.Diagnosis is not { MostUrgentFault.Cause.IsDegradation: true, Changes: { Members.Count: > 0, Changes.Count: 0 } });
 
+    /// <summary>Only an endpoint of another cluster may be reported as more than a stale leader.</summary>
+    public static Expectation StaysConsistent { get; } = Always(
+        "there is no consistency violation and no split brain",
+        e => e.Report.State is { Violations.Count: 0 } state
+            && (state.SplitBrain.State is SplitBrainState.None or SplitBrainState.StaleLeader || state.View.ClusterIds.Count > 1));
+
+    /// <summary>No endpoint becomes slow a second time.</summary>
+    public static Expectation SlownessDoesNotFlap { get; } = new(replay => replay.Evaluations.Zip(replay.Evaluations.Skip(1))
+        .SelectMany(pair => pair.First.Report.State.Endpoints.Zip(pair.Second.Report.State.Endpoints))
+        .Where(pair => pair.First.State != EndpointState.Slow && pair.Second.State == EndpointState.Slow)
+        .CountBy(pair => pair.Second.Label)
+        .Where(entered => entered.Value > 1).Select(entered => $"{entered.Key} became slow {entered.Value} times").FirstOrDefault());
+
+    /// <summary>Every endpoint is always healthy or in one of the given states.</summary>
+    public static Expectation HasOnlyStates(params EndpointState[] states) => Always(
+        $"every endpoint is healthy or {string.Join(" or ", states)}",
+        e => e.Report.State.Endpoints.All(endpoint => endpoint.State == EndpointState.Healthy || states.Contains(endpoint.State)));
+
     public static Expectation IsHealthy(double from) => Always("the cluster is healthy", e => e.Diagnosis.IsHealthy, from);
+
+    public static Expectation IsUnhealthy(double from) => Always("the cluster is not healthy", e => !e.Diagnosis.IsHealthy, from);
 
     /// <summary>The first step is the given one from the given time until the end of the recording.</summary>
     public static Expectation Advises(string step, double by) => Always($"the first step is '{step}'", e => Matches(e.Step, step), by);

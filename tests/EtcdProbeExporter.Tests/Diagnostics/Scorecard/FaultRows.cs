@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Health;
 using static EtcdProbeExporter.Tests.Diagnostics.Scorecard.Expectation;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
@@ -36,8 +37,9 @@ internal static class FaultRows
         // CPU, load, elections and limits
         Degraded("leader-starved-of-cpu", "cpu_starvation m0", by: 20),
         Degraded("degraded-by-cpu-starvation", "cpu_starvation m2", by: 30),
-        Degraded("degraded-by-read-load", "client_load m2", by: 15, ShowsChange(@"Range requests .* \(m2\)", by: 20)),
-        Degraded("degraded-by-write-load", "client_load m2", by: 15),
+        Degraded("degraded-by-read-load", "client_load m2", by: 15, ShowsChange(@"Range requests .* \(m2\)", by: 20),
+            HasOnlyStates(EndpointState.Slow), SlownessDoesNotFlap),
+        Degraded("degraded-by-write-load", "client_load m2", by: 15, HasOnlyStates(EndpointState.Slow), SlownessDoesNotFlap),
         Degraded("degraded-by-repeated-elections", "repeated_elections", by: 15, NeverSays("on the links of")),
         new("degraded-by-open-files", Advises("open_files_high m2", by: 65)),
         new("open-files-nearly-exhausted", Advises("open_files_high m0", by: 15)),
@@ -66,7 +68,10 @@ internal static class FaultRows
         new("lease-expiry-backlog", Advises("applies_nothing m.", by: 95)),
         new("learner-never-catches-up", Advises("catching_up m3", by: 310)),
         new("flapping", AdvisesOnce("silent m2", by: 10), HasIncident("silent m2")),
-        new("a-million-keys-deleted", AdvisesOnce("nothing_applied", by: 10), IsOverSoon),
+        new("a-million-keys-deleted", AdvisesOnce("nothing_applied", by: 10), IsOverSoon,
+            Always("no finding blames the quorum or a disk", e => !e.Diagnosis.Findings.Any(f => Regex.IsMatch(f.Text, "quorum|disk"))),
+            HasOnlyStates(EndpointState.Slow, EndpointState.ApplyStalled),
+            Always("all members participate", e => e.Report.State.View is { FailureTolerance: 1, HasLeader: true })),
         new("restored-from-a-snapshot", Advises("rolled_back", by: 20), HasIncident("rolled_back"), NeverSays("snapshot")),
     ];
 
@@ -138,7 +143,7 @@ internal static class FaultRows
         Always($"the step says '{text}'", e => Regex.IsMatch(e.Diagnosis.FirstStep?.Text ?? "", text), by);
 
     private static ScorecardRow Degraded(string scenario, string step, int by, params Expectation[] others) =>
-        new(scenario, [Advises(step, by), BlameAgreesWithChanges, .. others]) { Degradation = step };
+        new(scenario, [Advises(step, by), IsUnhealthy(by), BlameAgreesWithChanges, .. others]) { Degradation = step };
 
     private static ScorecardRow Outage(string scenario, string step, int by, params Expectation[] others) =>
         new(scenario, [Advises(step, by), HasFinding(step, by), HasIncident(step), .. others]);

@@ -3,6 +3,7 @@ using EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.SplitBrain;
 using EtcdProbeExporter.Health.Stalls;
+using EtcdProbeExporter.MemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 
@@ -42,6 +43,22 @@ public sealed class OutageReplayTests
             select follower.WriteStalls.FindCurrent(follower, report.State.Probes.TakenAt);
 
         stalls.Select(stall => stall?.Kind).Distinct().Should().Equal(expected);
+    }
+
+    [Fact]
+    public void Stall_location_stays_backend_when_member_metrics_are_unavailable()
+    {
+        var recording = InputRecording.Load("backend-hangs");
+        var refused = recording.Metrics.ToDictionary(member => member.Key, member => member.Value with
+        {
+            Fetches = [.. member.Value.Fetches.Select(f => f with { Error = new MemberMetricsError(f.RequestedAt, "connection refused") })],
+        });
+
+        var reports = InputReplay.Run(recording with { Metrics = refused });
+
+        reports.Select(report => report.State.Endpoints[2].Stall).SkipWhile(stall => stall is null).Distinct().Should()
+            .Equal(StallLocation.Backend);
+        reports[^1].Diagnosis.Findings.Select(f => f.Text).Should().ContainMatch("*backend blocked; member metrics unavailable (*");
     }
 
     /// <summary>The quorum is gone although the cluster still counts as writable, and one member's status still names a leader.</summary>

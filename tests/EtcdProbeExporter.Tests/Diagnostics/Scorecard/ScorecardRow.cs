@@ -13,6 +13,7 @@ internal sealed record ScorecardRow(string Scenario, params Expectation[] Expect
         .Append(Expectation.AgreesOnTheCause)
         .Append(Expectation.HeadlineAgreesWithWrites)
         .Append(Expectation.PairsLeaderAndTerm)
+        .Append(Expectation.StaysConsistent)
         .Append(Expectation.IncidentsAgreeWithProbes)
         .Append(Expectation.IncidentEndsWithTheFault)
         .Select(expectation => expectation.FindViolation(replay))

@@ -5,6 +5,7 @@ using EtcdProbeExporter.Health.Outages;
 using EtcdProbeExporter.MemberMetrics;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Servers;
+using EtcdProbeExporter.Tests.Diagnostics;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Health.Outages;
@@ -45,6 +46,12 @@ public sealed class RestartHistoryTests
         diagnosis.GetStepText(finding).Should().Contain("Check the kernel log of node m1");
         finding.IsFault.Should().BeFalse();
     }
+
+    [Theory]
+    [InlineData("hhh hh- hhh hh-", "down")]
+    [InlineData("hhh hh- hhh hh- hhh hh-", "restarting")]
+    public void Member_that_keeps_exiting_is_investigated_instead_of_started(string incident, string cause) =>
+        new DataIncident().Run(incident).FirstStep!.Cause.Name.Should().Be(cause);
 
     /// <summary>An s is ten healthy seconds in which an fsync of six seconds returned.</summary>
     [Theory]

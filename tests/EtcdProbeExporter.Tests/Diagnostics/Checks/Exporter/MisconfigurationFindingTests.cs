@@ -78,6 +78,17 @@ public sealed class MisconfigurationFindingTests
         Diagnosis.Diagnose(Denied(leader: 0)).IsExporterMisconfigured.Should().BeFalse();
 
     [Fact]
+    public void Denied_exporter_that_sees_a_member_down_is_not_the_only_problem()
+    {
+        var state = TestClusters.CreateState(
+            [.. Denied(leader: 1).Probes.Endpoints.Take(2), TestEndpoints.Refusing(3)],
+            writable: null,
+            clusterFailure: FailureReason.PermissionDenied);
+
+        Diagnosis.Diagnose(state).IsExporterMisconfigured.Should().BeFalse();
+    }
+
+    [Fact]
     public void Rejected_tokens_are_not_the_exporters_problem() =>
         Diagnosis.Diagnose(Denied(leader: 1, FailureReason.Unauthenticated, EtcdErrors.AuthOldRevision)).IsExporterMisconfigured.Should()
             .BeFalse();

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Checks.Consensus;
@@ -9,9 +10,18 @@ using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Exporter;
 
-/// <summary>Tests the moment at which the only configured endpoint first responds.</summary>
+/// <summary>Tests an exporter until the moment at which its only configured endpoint first responds.</summary>
 public sealed class UnseenClusterRecoveryTests
 {
+    [Fact]
+    public void Unknown_state_is_critical_because_the_endpoint_may_be_the_only_member()
+    {
+        var seed = TestEndpoints.Refusing(1, hasWorked: false);
+        var state = TestClusters.CreateState([seed], writable: false, clusterFailure: FailureReason.Connect) with { UsesDiscovery = true };
+
+        Diagnosis.Diagnose(state).Findings.Single(f => f.Cause == UnseenCluster.Unseen).Level.Should().Be(Severity.Critical);
+    }
+
     [Theory]
     [InlineData(FailureReason.Connect, 9, false)]
     [InlineData(FailureReason.Timeout, 9, false)]
