@@ -65,7 +65,9 @@ internal sealed partial class JsonGatewayTracker : IEvidenceCollector
             }
 
             var level = gateway.IsProblem ? LogLevel.Warning : LogLevel.Information;
-            Log.ProbeFailed(_logger, level, label, state.Name, gateway.Failure.Kind.Label(), gateway.Failure.ToString());
+            var reason = gateway.Failure.Kind.Label();
+            var detail = gateway.Failure.ToString();
+            Log.ProbeFailed(_logger, level, label, state.Name, reason, detail);
         }
 
         foreach (var label in previous.LastFailures.Keys)
