@@ -14,10 +14,7 @@ internal static class ProcessSpawner
 
     private static readonly string? Setpriv = Tools.Find("setpriv");
 
-    // With autogroup scheduling, a nice value counts only within a session (sched(7)). The children of tests that run at the lowest
-    // priority therefore stay in the session.
-    private static readonly string? Setsid =
-        Process.GetCurrentProcess().PriorityClass == ProcessPriorityClass.Idle ? null : Tools.Find("setsid");
+    private static readonly string? Setsid = Tools.Find("setsid");
 
     private static readonly string? Env = Tools.Find("env");
 

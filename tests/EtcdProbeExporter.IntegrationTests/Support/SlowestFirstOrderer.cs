@@ -1,16 +1,12 @@
 using EtcdProbeExporter.IntegrationTests.Alerting;
 using EtcdProbeExporter.IntegrationTests.Cli;
+using EtcdProbeExporter.IntegrationTests.Cli.CheckData;
 using EtcdProbeExporter.IntegrationTests.Connections;
-using EtcdProbeExporter.IntegrationTests.Degradation;
-using EtcdProbeExporter.IntegrationTests.Deploy;
-using EtcdProbeExporter.IntegrationTests.Hosting;
 using EtcdProbeExporter.IntegrationTests.Kubernetes;
 using EtcdProbeExporter.IntegrationTests.Membership;
 using EtcdProbeExporter.IntegrationTests.Outages;
-using EtcdProbeExporter.IntegrationTests.Probing;
 using EtcdProbeExporter.IntegrationTests.Rules;
 using EtcdProbeExporter.IntegrationTests.Runbooks;
-using EtcdProbeExporter.IntegrationTests.Web;
 using Xunit.Sdk;
 using Xunit.v3;
 
@@ -24,15 +20,13 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
 {
     private static readonly string[] SlowTestClasses =
     [
-        nameof(PromtoolVariantTests), nameof(PromtoolRuleTests), nameof(PagingScorecardTests), nameof(OpenShiftChartTests),
-        nameof(DemoTests), nameof(RunbookConnectionTests), nameof(RunbookSplitBrainTests),
-        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(RestoreTests),
-        nameof(SecuredRecoveryTests), nameof(FaultTests), nameof(RunbookRemediationTests), nameof(RunbookRestoreTests),
-        nameof(LongTermAlertingTests), nameof(PersistentSlowDiskTests), nameof(MemberMetricsTests),
-        nameof(SecuredClusterTests), nameof(AlarmTests), nameof(LivenessTests), nameof(RunbookMemberTests), nameof(SecretRotationTests),
-        nameof(StarvedWatchTests), nameof(CorruptionTests), nameof(MembershipTests), nameof(UpgradeTests), nameof(ProxyOutageTests),
-        nameof(ChartTests), nameof(IncidentTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(WatchTests),
-        nameof(RunbookCommandTests), nameof(DiscoveryTests), nameof(ContainerTests), nameof(CheckTests), nameof(RollbackTests),
+        nameof(PagingScorecardTests), nameof(PromtoolVariantTests), nameof(ProbeToPageTests), nameof(PromtoolRuleTests),
+        nameof(NightScorecardTests), nameof(RunbookConnectionTests), nameof(RunbookRestoreTests), nameof(RunbookRemediationTests),
+        nameof(SecuredRecoveryTests), nameof(VictoriaMetricsTests), nameof(DemoTests), nameof(RunbookMemberTests),
+        nameof(OpenShiftChartTests), nameof(LongTermAlertingTests), nameof(RollbackTests), nameof(RunbookStartTests),
+        nameof(RestoreTests), nameof(ClientRequestAlertTests), nameof(FaultTests), nameof(RunbookNodeTests),
+        nameof(RunbookStatefulSetTests), nameof(RunbookHazardTests), nameof(AlertingTests), nameof(CheckDataHistoryTests),
+        nameof(SecuredClusterTests),
     ];
 
     public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
