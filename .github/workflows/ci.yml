@@ -50,9 +50,8 @@ jobs:
           global-json-file: global.json
       - run: dotnet build EtcdProbeExporter.sln -c Release
 
-  # Elsewhere, the etcd 3.5 job includes these tests.
+  # Only this job and the release's gate run the rule tests with the whole rule files.
   rules:
-    if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -62,7 +61,7 @@ jobs:
       - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
-      - run: ./eng/test.sh 'Rule_tests_pass|ProbeToPageTests'
+      - run: TEST_EXHAUSTIVE=true ./eng/test.sh 'PromtoolRuleTests|MinimalRulesReplayTests|ProbeToPageTests'
 
   # Elsewhere, the etcd 3.5 job includes these tests.
   # The job compares the files itself, because a required check stays pending if a "paths" filter skips its workflow.

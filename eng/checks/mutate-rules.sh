@@ -147,7 +147,7 @@ test_mutant() {
   printf '%s:%s %s: %s\t%s\n' "$file" "$line" "$name" "$description" "$(sed 's/^ *//' <<<"$text")"
 }
 
-"$root/eng/test.sh" PromtoolRuleTests # A test that already fails would kill every mutant.
+TEST_EXHAUSTIVE=true "$root/eng/test.sh" PromtoolRuleTests # A test that already fails would kill every mutant.
 mkdir "$work/plan"
 plan_rule_tests "$work/plan"
 for file in etcd-probe.rules.yml etcd-server.rules.yml etcd-probe-exporter.rules.yml; do mutants "$file"; done >"$work/mutants"

@@ -25,7 +25,8 @@ measure_accuracy() { fault_injection --minutes 20 "$@" || [ $? = 1 ]; }
 
 run_fault_trials() {
   measure_accuracy --seed $seed --no-heavy --units 6
-  fault_injection --write
+  fault_injection --write | tee "$out/fault-figures.md"
+  grep -q 'were misclassified' "$out/fault-figures.md" || die "no fault-injection trial was conclusive"
 }
 
 run_degradation_trials() {

@@ -21,12 +21,14 @@ previous=$(sed -n 's/^## //p' CHANGELOG.md | sed -n 2p)
 
 product=(src rules 'Directory.*.props' global.json)
 packaging=(deploy grafana Dockerfile eng/notices eng/package.sh eng/publish.sh)
-[ -z "$(git status --porcelain -- "${product[@]}" "${packaging[@]}")" ] || die "commit your changes first, because results name a commit"
+tests=(tests ':!tests/EtcdProbeExporter.Benchmarks' ':!tests/EtcdProbeExporter.FaultInjection/README.md' eng/release/releases.txt)
+[ -z "$(git status --porcelain -- "${product[@]}" "${packaging[@]}" "${tests[@]}")" ] || die "commit your changes first, because results name a commit"
 
 out=$root/artifacts/release
 binary=$out/etcd-probe-exporter-$version.linux-$(dpkg --print-architecture)/etcd-probe-exporter
 mkdir -p "$out"
 export CI=true # A test fails instead of being skipped.
+export hang_timeout=30m # Some of these tests take longer than eng/test.sh allows by default.
 
 hash_files() { git ls-files --stage -- "$@" | git hash-object --stdin; }
 
@@ -84,10 +86,10 @@ step() {
 step tools
 step packages "${product[@]}" "${packaging[@]}"
 step image "${product[@]}" "${packaging[@]}"
-step randomized_cases "${product[@]}" tests
-step rule_variants "${product[@]}" tests eng/release/releases.txt
-step etcd_3_4 "${product[@]}" tests
-step etcd_3_6 "${product[@]}" tests
-step release_tests "${product[@]}" tests
+step randomized_cases "${product[@]}" "${tests[@]}"
+step rule_variants "${product[@]}" "${tests[@]}"
+step etcd_3_4 "${product[@]}" "${packaging[@]}" "${tests[@]}"
+step etcd_3_6 "${product[@]}" "${packaging[@]}" "${tests[@]}"
+step release_tests "${product[@]}" "${packaging[@]}" "${tests[@]}"
 
 echo "All steps have passed for $version."

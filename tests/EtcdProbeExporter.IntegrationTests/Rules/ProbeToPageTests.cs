@@ -45,6 +45,21 @@ public sealed class ProbeToPageTests
         AssertRow(scenario, $"| {string.Join(" | ", cells)} |");
     }
 
+    /// <summary>If a rule no longer finds the exporter's step, it falls back to its own without an error.</summary>
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("disk-stalls-every-minute", "EtcdWalFsyncSlow", "pinned to member m0")]
+    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "blocks the WAL of member m0")]
+    [InlineData("two-members-killed", "EtcdQuorumLost", "log lines of member m0")]
+    public async Task Page_has_the_step_that_the_exporter_diagnosed(string scenario, string alert, string step)
+    {
+        var recording = await ScrapeReplay.RunAsync(InputRecording.Load(scenario));
+        var rules = RecordingReplay.GetFullRules(RuleFiles.RulesDirectory);
+
+        var alerts = await RecordingReplay.RunAsync(recording.Series, recording.Duration, rules);
+
+        alerts.Single(fired => fired.Pages && fired.Name == alert).Steps[0].Should().Contain(step);
+    }
+
     /// <summary>promtool lists only firing alerts, and many recordings end while theirs are pending. This rule fires for both.</summary>
     private static string FormatActiveAlertsRule(TimeSpan end) => $$$"""
         groups:

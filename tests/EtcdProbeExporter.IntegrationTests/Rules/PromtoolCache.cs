@@ -16,17 +16,14 @@ internal sealed partial class PromtoolCache
     private static readonly string DirectoryPath =
         Environment.GetEnvironmentVariable("PROMTOOL_CACHE") ?? Path.Combine(Repository.Root, "artifacts", "promtool-cache");
 
+    private readonly string _promtool;
+    private readonly string _testFile;
+
     public PromtoolCache(string promtool, string testFile)
     {
-        // Rule files are often in a temporary directory, so their content replaces their paths.
-        var test = RuleFilesRegex().Replace(File.ReadAllText(testFile), line => HashRuleFiles(line.Groups["paths"].Value, testFile));
-        if (test.Contains("rule_files", StringComparison.Ordinal))
-        {
-            throw new InvalidOperationException($"{testFile} must list its rule files on one line, as in rule_files: [a.yml, b.yml]");
-        }
-
-        var key = SHA256.HashData(Encoding.UTF8.GetBytes(ToolHashes.GetOrAdd(promtool, HashFile) + test));
-        FilePath = Path.Combine(DirectoryPath, Convert.ToHexStringLower(key));
+        _promtool = promtool;
+        _testFile = testFile;
+        FilePath = ComputePath();
     }
 
     public string FilePath { get; }
@@ -36,9 +33,27 @@ internal sealed partial class PromtoolCache
     /// <summary>Renames the file into place, so that an interrupted or concurrent run never reads a part of it.</summary>
     public void Write(string output)
     {
+        if (ComputePath() != FilePath)
+        {
+            return; // A file was edited while promtool ran, so it is unknown which content the output describes.
+        }
+
         var temporary = Path.Combine(Directory.CreateDirectory(DirectoryPath).FullName, Path.GetRandomFileName());
         File.WriteAllText(temporary, output);
         File.Move(temporary, FilePath, overwrite: true);
+    }
+
+    private string ComputePath()
+    {
+        // Rule files are often in a temporary directory, so their content replaces their paths.
+        var test = RuleFilesRegex().Replace(File.ReadAllText(_testFile), line => HashRuleFiles(line.Groups["paths"].Value, _testFile));
+        if (test.Contains("rule_files", StringComparison.Ordinal))
+        {
+            throw new InvalidOperationException($"{_testFile} must list its rule files on one line, as in rule_files: [a.yml, b.yml]");
+        }
+
+        var key = SHA256.HashData(Encoding.UTF8.GetBytes(ToolHashes.GetOrAdd(_promtool, HashFile) + test));
+        return Path.Combine(DirectoryPath, Convert.ToHexStringLower(key));
     }
 
     private static string HashRuleFiles(string paths, string testFile) => string.Concat(

@@ -10,9 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Support;
 /// <summary>Reads incidents from the exporter's API.</summary>
 internal static class IncidentQueries
 {
-    /// <summary>A busy machine can make a member slow, which starts the recovery period again.</summary>
-    private static readonly TimeSpan EndDeadline = (3 * IncidentTracker.Default.RecoveryPeriod) + Condition.Deadline;
-
     /// <summary>Waits until the open incident has the given member as its cause.</summary>
     /// <param name="exporter">The exporter to query.</param>
     /// <param name="cause">The member that failed first.</param>
@@ -33,10 +30,6 @@ internal static class IncidentQueries
     /// <summary>Waits until the latest incident has no ongoing fault, which is a minute before it ends.</summary>
     public static async Task<Incident> WaitUntilRecoveredAsync(ExporterProcess exporter) => (await Condition.EventuallyAsync(
         () => GetLatestAsync(exporter), i => i is { RecoveredAt: not null }, Condition.Deadline, "all faults have ended"))!;
-
-    /// <summary>Waits until the latest incident has ended, and returns it.</summary>
-    public static async Task<Incident> WaitUntilEndedAsync(ExporterProcess exporter) => (await Condition.EventuallyAsync(
-        () => GetLatestAsync(exporter), i => i is { Ended: not null }, EndDeadline, "the incident has ended"))!;
 
     public static async Task<IReadOnlyList<Incident>> GetAllAsync(ExporterProcess exporter)
     {

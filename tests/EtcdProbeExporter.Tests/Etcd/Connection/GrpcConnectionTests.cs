@@ -66,7 +66,7 @@ public sealed class GrpcConnectionTests
 
         var call = connection.StatusAsync(LongTimeout);
         await Condition.EventuallyAsync(() => accepted is not null, "the server has the preface");
-        await Task.WhenAny(requestReceived.Task, Task.Delay(300)); // Nothing signals that a request is being held back.
+        await Task.Delay(300); // Nothing signals that a request is being held back.
         requestReceived.Task.IsCompleted.Should().BeFalse();
         time.Advance(LongTimeout);
         (await call).Failure.Should().Be(GrpcFailure.DeadlineExceeded("no response within 20s"));
