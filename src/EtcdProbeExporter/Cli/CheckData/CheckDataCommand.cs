@@ -48,7 +48,8 @@ internal sealed class CheckDataCommand()
 
         Exit codes: 0 no test objects to a start, or no member responds, 1 keep the
         member stopped, or FILE is damaged or has no application keys, 2 invalid usage,
-        DIR is unreadable or hangs, or the running members reject the connection.
+        DIR is unreadable, hangs or has the data in a subdirectory, or the running
+        members reject the connection or the login.
 
         Example:
           etcd-probe-exporter check-data /var/lib/etcd \

@@ -16,11 +16,10 @@ internal sealed class ClientPort : IDisposable
     private readonly GrpcConnection _connection;
     private readonly EtcdClient _client;
     private readonly ProbeConfiguration _probe;
+    private readonly bool _isConfigured;
     private readonly bool _hasPassword;
 
-    /// <param name="sendsPassword">Whether to log in as the cluster's user, if it has one.</param>
-    public ClientPort(
-        EndpointAddress address, ClusterConfiguration cluster, ClusterCredentials credentials, bool sendsPassword, TimeProvider time)
+    public ClientPort(EndpointAddress address, ClusterConfiguration cluster, ClusterCredentials credentials, TimeProvider time)
     {
         Address = address;
         _probe = cluster.Probe;
@@ -28,7 +27,10 @@ internal sealed class ClientPort : IDisposable
         {
             UnixSocket = address.Socket,
         };
-        var login = sendsPassword && cluster.Auth is { } auth ? new AuthTokenProvider(auth.Username, credentials.GetPassword, time) : null;
+
+        // An address from the disk may belong to someone else by now, so it gets no password.
+        _isConfigured = cluster.Endpoints.Contains(address);
+        var login = _isConfigured && cluster.Auth is { } auth ? new AuthTokenProvider(auth.Username, credentials.GetPassword, time) : null;
         _hasPassword = login is not null;
         _client = new EtcdClient(_connection, login, time);
     }
@@ -41,8 +43,8 @@ internal sealed class ClientPort : IDisposable
     public FailedRequest? Failure { get; private set; }
 
     /// <summary>
-    /// Whether a read may succeed. Some releases let only root list the members. A gRPC proxy is never read, because its namespace can
-    /// hide keys.
+    /// Whether to send the reads. Some releases list the members only after a login, or only for root. A gRPC proxy is never read,
+    /// because its namespace can hide keys.
     /// </summary>
     public bool MayServeReads { get; private set; }
 
@@ -52,7 +54,7 @@ internal sealed class ClientPort : IDisposable
         if (!result.IsOk)
         {
             Failure = Classify(result.Failure);
-            MayServeReads = FailureReasons.Classify(result.Failure) == FailureReason.PermissionDenied;
+            MayServeReads = FailureReasons.Classify(result.Failure) is FailureReason.PermissionDenied or FailureReason.Unauthenticated;
             return;
         }
 
@@ -75,20 +77,25 @@ internal sealed class ClientPort : IDisposable
         var pendingLatest = _client.RangeAsync(latestRequest, timeout, cancellationToken);
         if (put is null)
         {
-            var only = await pendingLatest;
-            return new LinearizableRead(Address.Authority, only.Message?.Header?.Revision, PutComparison.NotMade, only.Failure?.Detail);
+            return Describe(await pendingLatest);
         }
 
         var pastRequest = new RangeRequest { Key = ByteString.CopyFrom(put.Key), Revision = put.Revision };
         var pendingLocal = _client.RangeAsync(new RangeRequest(pastRequest) { Serializable = true }, timeout, cancellationToken);
         var past = await _client.RangeAsync(pastRequest, timeout, cancellationToken);
         var latest = await pendingLatest;
-        var revision = (latest.Message ?? past.Message)?.Header?.Revision;
-        return new LinearizableRead(Address.Authority, revision, Compare(put, past), past.Failure?.Detail)
+        return Describe(latest) with
         {
+            Revision = (latest.Message ?? past.Message)?.Header?.Revision,
+            Put = Compare(put, past),
+            Error = past.Failure?.Detail,
             HasOtherWrite = Compare(put, await pendingLocal) == PutComparison.Different,
         };
     }
+
+    /// <summary>Returns null if the request fails. Some releases allow it only for root.</summary>
+    public async Task<ulong?> ReadRaftIndexAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        (await _client.StatusAsync(timeout, cancellationToken)).Message?.RaftIndex;
 
     /// <summary>Adds the figures for the summary. A count uses only the member's index in memory, and needs no quorum.</summary>
     public async Task<RunningMember> AddFiguresAsync(RunningMember member, CancellationToken cancellationToken)
@@ -124,6 +131,21 @@ internal sealed class ClientPort : IDisposable
         return isSame ? PutComparison.Same : PutComparison.Different;
     }
 
+    private static bool LacksQuorum(GrpcFailure failure) =>
+        FailureReasons.Classify(failure) is FailureReason.Timeout or FailureReason.NoLeader or FailureReason.LeaderChanged;
+
+    /// <summary>
+    /// etcd waits for a quorum before it checks a password or a reader (server/etcdserver/v3_server.go, Authenticate and Range), so a lost
+    /// quorum causes a timeout whatever the login is.
+    /// </summary>
+    private LinearizableRead Describe(GrpcCallResult<RangeResponse> result) =>
+        new(Address.Authority, result.Message?.Header?.Revision, PutComparison.NotMade, result.Failure?.Detail)
+        {
+            IsLoginRejected = _isConfigured && result.Failure?.Detail is EtcdErrors.AuthFailed or EtcdErrors.UserEmpty,
+            IsDenied = result.Failure?.Detail == EtcdErrors.PermissionDenied,
+            HasTimedOut = !result.IsOk && (LacksQuorum(result.Failure) || EtcdErrors.IsInterrupted(result.Failure)),
+        };
+
     private async Task<RangeResponse?> CountAsync(ByteString from, ByteString end, long revision, CancellationToken cancellationToken)
     {
         var request = new RangeRequest { Key = from, RangeEnd = end, Revision = revision, CountOnly = true, Serializable = true };
@@ -133,13 +155,12 @@ internal sealed class ClientPort : IDisposable
     private FailedRequest Classify(GrpcFailure failure)
     {
         // After a login has timed out, the client sends the request without a token.
-        var reason = FailureReasons.Classify(failure);
-        var lacksQuorum = reason is FailureReason.Timeout or FailureReason.NoLeader or FailureReason.LeaderChanged;
-        if (_hasPassword && failure.Kind == GrpcFailureKind.Status && (lacksQuorum || failure.Detail == EtcdErrors.UserEmpty))
+        if (_hasPassword && failure.Kind == GrpcFailureKind.Status && (LacksQuorum(failure) || failure.Detail == EtcdErrors.UserEmpty))
         {
             return new FailedRequest(Address.Authority, FailureKind.LoginTimedOut, "the login timed out");
         }
 
+        var reason = FailureReasons.Classify(failure);
         var isRejected = reason is FailureReason.Tls or FailureReason.Unauthenticated or FailureReason.PermissionDenied
             || failure.Problem is ConnectionProblem.TlsRequired or ConnectionProblem.NoClientCertificate
                 or ConnectionProblem.ClientCertificateExpired or ConnectionProblem.ClientCertificateRejected;

@@ -11,7 +11,7 @@ internal sealed record ClusterEvidence
 
     public IReadOnlyList<FailedRequest> Failures { get; init; } = [];
 
-    /// <summary>Whether an endpoint is not the member's own. It is determined only for data that lists no other member.</summary>
+    /// <summary>Whether an endpoint is neither the member's nor a learner's. It is determined only for data without other voters.</summary>
     public bool EndpointsNameOthers { get; init; }
 
     public bool HasQuorum => Reads.Any(read => read.HasQuorum);
@@ -30,11 +30,13 @@ internal sealed record ClusterEvidence
         .Any(haveUrl => haveUrl.Contains(true) && haveUrl.Contains(false));
 
     /// <summary>
-    /// Whether members run, but the connection settings keep them from responding. A login that timed out shows a lost quorum instead.
+    /// Whether members run, but the connection settings keep them from responding. A login or a read that timed out shows a lost quorum
+    /// instead.
     /// </summary>
-    public bool IsRejected => Members.Count == 0
+    public bool IsRejected => !Members.Any(member => member.IsVerified)
         && Failures.Any(failure => failure.Kind == FailureKind.Rejected)
-        && !Failures.Any(failure => failure.Kind == FailureKind.LoginTimedOut);
+        && !Failures.Any(failure => failure.Kind == FailureKind.LoginTimedOut)
+        && !Reads.Any(read => read.HasTimedOut);
 
     /// <summary>Whether that member responded here too, on either port.</summary>
     public bool HasResponseFrom(RunningMember other) => Members.Any(member =>
@@ -45,6 +47,9 @@ internal sealed record ClusterEvidence
 /// <param name="MemberId">Null if the response came from a peer port that is not in the list.</param>
 internal sealed record RunningMember(string Address, EtcdId ClusterId, EtcdId? MemberId, IReadOnlyList<ClusterMember> Members)
 {
+    /// <summary>False if the certificate of the peer port was not trusted. Such a list can object to a start, and proves nothing.</summary>
+    public bool IsVerified { get; init; } = true;
+
     /// <summary>The member's own revision. It is requested only for the summary.</summary>
     public long? Revision { get; init; }
 
@@ -66,6 +71,17 @@ internal sealed record LinearizableRead(string Address, long? Revision, PutCompa
     /// committed entries.
     /// </summary>
     public bool HasOtherWrite { get; init; }
+
+    /// <summary>Whether a configured endpoint rejected the read because the login is wrong or missing.</summary>
+    public bool IsLoginRejected { get; init; }
+
+    /// <summary>Whether the user may not read. That shows a quorum, but no revision.</summary>
+    public bool IsDenied { get; init; }
+
+    public bool HasTimedOut { get; init; }
+
+    /// <summary>The member's commit index after the read. It is requested only for data that has never joined a cluster.</summary>
+    public ulong? RaftIndex { get; init; }
 
     public bool HasQuorum => Revision is not null || Put != PutComparison.NotMade;
 }

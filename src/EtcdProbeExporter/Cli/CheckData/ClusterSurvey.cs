@@ -25,13 +25,12 @@ internal sealed class ClusterSurvey : IDisposable
         _time = time;
         _others = [.. data.Members.Where(member => member != data.OwnRow)];
 
-        // An address from the disk may belong to someone else by now, so it gets no password.
         var addresses = cluster.Endpoints.Concat(MemberAddresses.Parse(_others.SelectMany(member => member.ClientUrls)));
         _clients =
         [
             .. addresses.DistinctBy(address => (address.Scheme, address.Authority))
                 .Where(address => !IsOwn(address))
-                .Select(address => new ClientPort(address, cluster, credentials, cluster.Endpoints.Contains(address), time)),
+                .Select(address => new ClientPort(address, cluster, credentials, time)),
         ];
     }
 
@@ -46,7 +45,7 @@ internal sealed class ClusterSurvey : IDisposable
         var peerPorts = FindPeerPorts(ownPeerUrl).ToList();
         var pendingPeers = Task.WhenAll(
             peerPorts.Select(peer => QueryPeerAsync(peer.Address, peer.Clients, lists, deadline, cancellationToken)));
-        var endpointsNameOthers = _data.ListsOnlyItself && await EndpointsNameOthersAsync(cancellationToken);
+        var endpointsNameOthers = _data.ListsNoOtherVoter && await EndpointsNameOthersAsync(cancellationToken);
         var reads = await pendingReads;
         var peers = await pendingPeers;
 
@@ -118,7 +117,7 @@ internal sealed class ClusterSurvey : IDisposable
     private async Task<bool> HasUpgradeDroppedUrlsAsync(
         IEnumerable<(EndpointAddress Address, RunningMember? Member)> responses, CancellationToken cancellationToken)
     {
-        if (!_data.IsEmpty && !_data.HasServedOnlyInV2Store)
+        if (!_data.HasServedOnlyInV2Store)
         {
             return false;
         }
@@ -140,7 +139,14 @@ internal sealed class ClusterSurvey : IDisposable
             return null;
         }
 
-        return await client.ReadAsync(_data.NewestPut, GetTimeLeft(deadline), cancellationToken);
+        var read = await client.ReadAsync(_data.NewestPut, GetTimeLeft(deadline), cancellationToken);
+        if (read.Revision is null || _data.Wal is not { HasNeverJoined: true })
+        {
+            return read;
+        }
+
+        // The index is read last, so that it includes every write that the revision does.
+        return read with { RaftIndex = await client.ReadRaftIndexAsync(GetTimeLeft(deadline), cancellationToken) };
     }
 
     /// <summary>A request that follows a slow response still gets time to succeed.</summary>
@@ -155,10 +161,12 @@ internal sealed class ClusterSurvey : IDisposable
 
         using var timeout = new CancellationTokenSource(Timeout, _time);
         using var lookups = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-        var areOwn = await Task.WhenAll(
-            _cluster.Endpoints.Select(endpoint => MemberAddresses.IsAliasAsync(endpoint, _data.OwnRow!, lookups.Token)));
+        var areListed = await Task.WhenAll(_cluster.Endpoints.Select(IsListedAsync));
 
         // There is no endpoint if an SRV lookup failed.
-        return areOwn.Length == 0 || areOwn.Contains(false);
+        return areListed.Length == 0 || areListed.Contains(false);
+
+        async Task<bool> IsListedAsync(EndpointAddress endpoint) =>
+            (await Task.WhenAll(_data.Members.Select(row => MemberAddresses.IsAliasAsync(endpoint, row, lookups.Token)))).Contains(true);
     }
 }

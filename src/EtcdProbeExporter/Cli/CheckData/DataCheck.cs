@@ -44,6 +44,14 @@ internal sealed class DataCheck(CommandContext context, DiskAccess disk, string 
 
         // The disk is read first. If the member is running, the cluster has then committed everything that was read.
         var data = await disk.RunAsync(() => location.Read(cancellationToken));
+        if (data.IsEmpty && await disk.RunAsync(() => DataLocation.FindNested(path)) is { } nested)
+        {
+            return context.Fail(
+                $"{QuotedText.QuoteIfNeeded(path)} has no data, but {QuotedText.QuoteIfNeeded(nested)} has; "
+                    + "use that directory, or move it away if it is not this member's",
+                ExitCode.Usage);
+        }
+
         DataSummary? summary = null;
         if (WantsSummary)
         {
@@ -53,14 +61,22 @@ internal sealed class DataCheck(CommandContext context, DiskAccess disk, string 
 
         using var survey = new ClusterSurvey(cluster, credentials, data, context.Environment.Time);
         var evidence = await GatherEvidenceAsync(survey, data, cancellationToken);
+        var verdict = DataEvaluator.Evaluate(data, evidence, PeerUrl);
+        var report = new DataReport(verdict, data) { Members = evidence.Members, Failures = evidence.Failures };
+        if (verdict.Reason == VerdictReason.Login)
+        {
+            // The JSON lets a script tell this error from the others, for which another certificate can help.
+            return Format == CheckOutput.Json
+                ? context.WriteResult(report.FormatJson(), ExitCode.Usage)
+                : context.Fail(verdict.Explanation, ExitCode.Usage);
+        }
+
         if (evidence.IsRejected)
         {
             var details = string.Concat(evidence.Failures.Select(failure => $"\n  {failure.Address}: {failure.Error}"));
             return context.Fail($"members are running, but they reject the TLS settings or the credentials{details}", ExitCode.Usage);
         }
 
-        var verdict = DataEvaluator.Evaluate(data, evidence, PeerUrl);
-        var report = new DataReport(verdict, data) { Members = evidence.Members, Failures = evidence.Failures };
         WriteVerdict(report);
         if (!verdict.IsRefusal && !WantsSummary)
         {
@@ -164,7 +180,7 @@ internal sealed class DataCheck(CommandContext context, DiskAccess disk, string 
             return loaded;
         }
 
-        context.Warn($"{variable} is ignored, because it is not name:password; the tests that need a login are skipped");
+        context.Warn($"{variable} is ignored, because it is not name:password");
         var anonymous = context.Environment with { GetVariable = name => name == variable ? null : context.Environment.GetVariable(name) };
         return (context with { Environment = anonymous }).Loader.Load();
     }

@@ -15,10 +15,18 @@ internal static class DataEvaluator
     /// <param name="peerUrl">The member's peer URL, or null if it is unknown.</param>
     public static DataVerdict Evaluate(MemberData data, ClusterEvidence cluster, EndpointAddress? peerUrl)
     {
+        if (!cluster.HasQuorum && cluster.Reads.FirstOrDefault(read => read.IsLoginRejected) is { } rejected)
+        {
+            return new DataVerdict(
+                VerdictReason.Login,
+                $"{rejected.Address} rejects the login ({rejected.Error}), so the data cannot be compared; set --user or ETCDCTL_USER",
+                RefusalSections.LogIn);
+        }
+
         var members = ExcludeJoining(cluster);
         if (data.IsEmpty)
         {
-            return TestEmpty(members, cluster, peerUrl) with { IsSafeToReplace = true };
+            return TestEmpty(members, peerUrl) with { IsSafeToReplace = true };
         }
 
         if (data.Wal is not { } wal)
@@ -27,7 +35,8 @@ internal static class DataEvaluator
         }
 
         var refusal = FindRefusal(data, wal, members, cluster, peerUrl);
-        var isRowServed = members.Count > 0 && members.TrueForAll(member => IsServed(member.FindRow(wal.MemberId)));
+        var isRowServed = members.Exists(member => member.IsVerified)
+            && members.TrueForAll(member => IsServed(member.FindRow(wal.MemberId)));
         var hasNothingToLose = wal.HasNeverJoined && data.Revision == 1;
         var isRevisionCompared = data.NewestPut is null || cluster.HasQuorum;
         var isSafeToReplace = hasNothingToLose || (refusal is null && isRowServed && isRevisionCompared);
@@ -61,11 +70,11 @@ internal static class DataEvaluator
     private static DataVerdict? FindRefusal(
         MemberData data, WalHeader wal, List<RunningMember> members, ClusterEvidence cluster, EndpointAddress? peerUrl)
     {
-        if (members.Count == 0 && data.ListsOnlyItself && cluster.EndpointsNameOthers)
+        if (members.Count == 0 && data.ListsNoOtherVoter && cluster.EndpointsNameOthers)
         {
             return new DataVerdict(
                 VerdictReason.SingleMember,
-                "the data lists only its own member, but the endpoints name others, so it would likely run as a separate cluster; "
+                "the data lists no other voting member, but the endpoints name others, so it would likely run as a separate cluster; "
                     + "if the cluster has only this member, pass only its own address",
                 RefusalSections.SplitBrain);
         }
@@ -74,17 +83,19 @@ internal static class DataEvaluator
             ?? FindFirst(members, member => TestMemberId(data, wal, member))
             ?? TestOwner(wal, members.Count > 0 ? members[0].Members : data.Members, peerUrl)
             ?? FindFirst(members, member => TestSingleMember(data, member))
-            ?? FindFirst(members, member => TestNeverJoined(wal, member, cluster))
+            ?? (cluster.HasQuorum || cluster.Reads.Any(read => read.IsDenied) ? TestRemoved(data, members) : null)
+            ?? FindFirst(members, member => TestNeverJoined(wal, member.FindRow(wal.MemberId), member.Address, cluster))
             ?? FindFirst(members, member => cluster.MayLackClientUrls ? null : TestServed(data, wal, member))
             ?? FindFirst(members, member => cluster.HasQuorum ? null : TestOtherServed(data, member))
             ?? FindFirst(cluster.Reads, read => TestRevision(data.NewestPut, read))
-            ?? FindFirst(cluster.Reads, read => TestLastPut(data.NewestPut, read));
+            ?? FindFirst(cluster.Reads, read => TestLastPut(data.NewestPut, read))
+            ?? FindFirst(cluster.Reads, read => TestRestore(data, read));
     }
 
     private static DataVerdict? FindFirst<T>(IEnumerable<T> responses, Func<T, DataVerdict?> test) =>
         responses.Select(test).FirstOrDefault(verdict => verdict is not null);
 
-    private static DataVerdict TestEmpty(List<RunningMember> members, ClusterEvidence cluster, EndpointAddress? peerUrl)
+    private static DataVerdict TestEmpty(List<RunningMember> members, EndpointAddress? peerUrl)
     {
         if (members.Count == 0)
         {
@@ -96,12 +107,27 @@ internal static class DataEvaluator
             return Refuse($"--peer-url is not set; set it for a new member, and otherwise {MountOrReplace}", RefusalSections.Replace);
         }
 
-        if (members.Find(member => IsLikelyServed(FindRow(member), cluster)) is { } witness)
+        if (members.Find(member => IsServed(FindRow(member))) is { } witness)
         {
             return Refuse($"{witness.Address} reports that the member has served; {MountOrReplace}", RefusalSections.Replace);
         }
 
-        if (members.Find(member => FindRow(member) is not null) is not { } host)
+        // A restore writes the same raft entries as a bootstrap, so a member that starts with the state "new" gets no snapshot (etcd
+        // etcdutl/snapshot/v3_snapshot.go, saveWALAndSnap). Before 3.6, a restored cluster's rows have no names, like one just added.
+        if (members.Find(member => FindRow(member) is { NeverStarted: false }) is { } founder)
+        {
+            return Refuse(
+                $"{founder.Address} does not list the member as just added; {MountOrReplace}. "
+                    + "The members of a new cluster are started without etcd_start or this check",
+                RefusalSections.Replace);
+        }
+
+        if (!members.Exists(member => member.IsVerified))
+        {
+            return Refuse("no member with a trusted certificate confirms that this member is new", RefusalSections.Unmounted);
+        }
+
+        if (members.Find(member => member.IsVerified && FindRow(member) is not null) is not { } host)
         {
             return Refuse($"no running member lists the peer URL {peerUrl}; {MountOrReplace}", RefusalSections.Replace);
         }
@@ -111,7 +137,9 @@ internal static class DataEvaluator
             return Refuse($"{host.Address} and {foreign.Address} belong to different clusters", RefusalSections.SplitBrain);
         }
 
-        return new DataVerdict(VerdictReason.NewMember, $"the directory is empty, and {host.Address} lists the member as new");
+        return new DataVerdict(
+            VerdictReason.NewMember,
+            $"the directory is empty, and {host.Address} lists the member as new, so it needs initial-cluster-state=existing");
 
         ClusterMember? FindRow(RunningMember member) =>
             member.Members.FirstOrDefault(row => MemberAddresses.Contains(row.PeerUrls, peerUrl));
@@ -137,7 +165,7 @@ internal static class DataEvaluator
 
         // force-new-cluster keeps the cluster ID, and so does a first node that bootstraps again after it was emptied.
         var fact = $"{member.Address} does not list member {wal.MemberId}";
-        return member.Members.Count == 1 || data.ListsOnlyItself
+        return member.Members.Count == 1 || data is { Members.Count: 1, OwnRow: not null }
             ? new(VerdictReason.MemberId, $"{fact}, and one of the two may have run as a separate cluster", RefusalSections.SplitBrain)
             : new(VerdictReason.MemberId, $"{fact}, so the member was likely removed or added again", RefusalSections.Replace);
     }
@@ -158,20 +186,50 @@ internal static class DataEvaluator
             RefusalSections.Replace);
     }
 
-    private static DataVerdict? TestSingleMember(MemberData data, RunningMember member) => data.ListsOnlyItself && member.Members.Count > 1
-        ? new DataVerdict(
+    private static DataVerdict? TestSingleMember(MemberData data, RunningMember member)
+    {
+        // etcd 3.5.16 does not store a promotion in the database (etcd issue 19557), so the running list decides who is a learner.
+        var otherVoters = member.Members.Where(row => !row.IsLearner && row.Id != data.OwnRow?.Id).ToList();
+        if (!data.ListsNoOtherVoter || otherVoters.Count == 0 || otherVoters.Exists(row => data.FindRow(new EtcdId(row.Id)) is not null))
+        {
+            return null;
+        }
+
+        return new DataVerdict(
             VerdictReason.SingleMember,
-            $"the data lists only its own member, but {member.Address} lists {member.Members.Count}, "
+            $"the data lists no other voting member, but {member.Address} lists {otherVoters.Count}, "
                 + "so it likely ran with force-new-cluster",
+            RefusalSections.SplitBrain);
+    }
+
+    /// <summary>
+    /// After a crash, force-new-cluster on etcd 3.5.16 leaves one other member in the database's list, and records the rest as removed.
+    /// </summary>
+    private static DataVerdict? TestRemoved(MemberData data, List<RunningMember> members) => FindRemoved(data, members) is { } id
+        ? new DataVerdict(
+            VerdictReason.RemovedMember,
+            $"the data has removed member {id}, but {members[0].Address} still lists it, so it likely ran with force-new-cluster",
             RefusalSections.SplitBrain)
         : null;
 
+    /// <summary>Returns a member that only the data has removed. Every list must have it, because a member can miss a removal.</summary>
+    private static EtcdId? FindRemoved(MemberData data, IReadOnlyList<RunningMember> members)
+    {
+        if (members.Count == 0 || data.OwnRow is null)
+        {
+            return null;
+        }
+
+        return data.RemovedIds.Select(id => (EtcdId?)new EtcdId(id))
+            .FirstOrDefault(id => data.FindRow(id) is null && members.All(member => member.FindRow(id) is not null));
+    }
+
     /// <summary>A member that was bootstrapped or restored again has a WAL, but has lost its raft log like an empty one.</summary>
-    private static DataVerdict? TestNeverJoined(WalHeader wal, RunningMember member, ClusterEvidence cluster) =>
-        wal.HasNeverJoined && IsLikelyServed(member.FindRow(wal.MemberId), cluster)
+    private static DataVerdict? TestNeverJoined(WalHeader wal, ClusterMember? row, string address, ClusterEvidence cluster) =>
+        wal.HasNeverJoined && (IsServed(row) || (cluster.MayLackClientUrls && row is { NeverStarted: false }))
             ? new DataVerdict(
                 VerdictReason.Empty,
-                $"the data has never joined a cluster, but {member.Address} reports that the member has served, "
+                $"the data has never joined a cluster, but {address} reports that the member has served, "
                     + $"so it was likely emptied or restored alone; {MountOrReplace}",
                 RefusalSections.Replace)
             : null;
@@ -227,6 +285,29 @@ internal static class DataEvaluator
             RefusalSections.RolledBack);
     }
 
+    /// <summary>
+    /// A member that has never joined applies the leader's whole log to the keys that it has. Each raft entry adds at most one revision, so
+    /// a larger gap shows that the others began with other keys.
+    /// </summary>
+    private static DataVerdict? TestRestore(MemberData data, LinearizableRead read)
+    {
+        if (data.Wal is not { HasNeverJoined: true } || read.RaftIndex is not { } index || read.Revision - data.Revision is not { } gap)
+        {
+            return null;
+        }
+
+        if (gap >= 0 && (ulong)gap <= index)
+        {
+            return null;
+        }
+
+        return new DataVerdict(
+            VerdictReason.Restore,
+            $"the data has never joined a cluster and is at revision {data.Revision}, but the cluster at {read.Address} is at revision "
+                + $"{read.Revision} after {index} raft entries, so the members were likely not restored from the same file and flags",
+            RefusalSections.Replace);
+    }
+
     private static DataVerdict Approve(List<RunningMember> members)
     {
         var count = members.DistinctBy(member => member.MemberId).Count();
@@ -250,7 +331,18 @@ internal static class DataEvaluator
             return [.. Skip("no other member responds", comparisons)];
         }
 
-        return [.. FindSkippedLists(data, cluster), .. FindSkippedReads(data, cluster)];
+        List<SkippedTest> skipped = [.. FindSkippedLists(data, cluster), .. FindSkippedReads(data, cluster)];
+        if (!cluster.HasQuorum && FindRemoved(data, cluster.Members) is not null)
+        {
+            skipped.Add(new(VerdictReason.RemovedMember, "without a quorum, the running members may have missed a removal"));
+        }
+
+        if (data.Wal is { HasNeverJoined: true } && cluster.Reads.All(read => read.RaftIndex is null))
+        {
+            skipped.Add(new(VerdictReason.Restore, "it needs a quorum, and permission to read the members' status"));
+        }
+
+        return skipped;
     }
 
     private static IEnumerable<SkippedTest> FindSkippedLists(MemberData data, ClusterEvidence cluster)
@@ -296,8 +388,4 @@ internal static class DataEvaluator
         tests.Select(test => new SkippedTest(test, why));
 
     private static bool IsServed(ClusterMember? row) => row is { ClientUrls.Count: > 0 };
-
-    /// <summary>If the lists lack client URLs, only a row without a name can be that of a new member.</summary>
-    private static bool IsLikelyServed(ClusterMember? row, ClusterEvidence cluster) =>
-        IsServed(row) || (cluster.MayLackClientUrls && row is { NeverStarted: false });
 }

@@ -18,6 +18,13 @@ internal sealed partial record DataLocation(string Database, string WalDirectory
         return new DataLocation(Path.Join(member, "snap", "db"), walDirectory ?? Path.Join(member, "wal"), names is not null);
     }
 
+    /// <summary>Returns a subdirectory that has a database, or null. The shell functions' own copies do not count.</summary>
+    public static string? FindNested(string directory) => (DirectoryListing.GetNames(directory) ?? [])
+        .Where(name => !OwnDirectoryName().IsMatch(name))
+        .Order(StringComparer.Ordinal)
+        .Select(name => Path.Join(directory, name))
+        .FirstOrDefault(path => File.Exists(Path.Join(path, "member", "snap", "db")) || File.Exists(Path.Join(path, "snap", "db")));
+
     /// <summary>Reports damage in the result, and throws if a file cannot be read.</summary>
     public MemberData Read(CancellationToken cancellationToken)
     {
@@ -65,6 +72,9 @@ internal sealed partial record DataLocation(string Database, string WalDirectory
 
     [GeneratedRegex(@"^[0-9a-f]{16}-([0-9a-f]{16})\.[a-z]+$")]
     private static partial Regex NumberedName();
+
+    [GeneratedRegex(@"^(member$|member\.old-|restore-)")]
+    private static partial Regex OwnDirectoryName();
 
     private MemberData AddPublishedUrls(MemberData data, List<string> walFiles)
     {

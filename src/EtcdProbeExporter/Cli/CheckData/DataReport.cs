@@ -28,6 +28,7 @@ internal sealed record DataReport(DataVerdict Verdict, MemberData Data)
 
     private string FirstLine => (IsFile, Verdict.IsRefusal) switch
     {
+        (false, false) when Verdict.NotTested.Count > 0 => $"OK to start, but some tests were not made: {Verdict.Explanation}.",
         (false, false) => $"OK to start: {Verdict.Explanation}.",
         (false, true) => $"Do not start: {Verdict.Explanation}.",
         (true, false) => $"OK: {Verdict.Explanation}.",

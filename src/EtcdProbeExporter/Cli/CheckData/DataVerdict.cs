@@ -15,16 +15,19 @@ internal sealed record DataVerdict(VerdictReason Reason, string Explanation, Run
     public IReadOnlyList<SkippedTest> NotTested { get; init; } = [];
 }
 
-/// <summary>The values of the JSON field <c>reason</c>. The first seven are the tests, in their order.</summary>
+/// <summary>The values of the JSON field <c>reason</c>. The first nine are the tests, in their order.</summary>
 internal enum VerdictReason
 {
     Empty,
     ClusterId,
     MemberId,
     SingleMember,
+    RemovedMember,
     Served,
     Revision,
     LastPut,
+    Restore,
+    Login,
     Damaged,
     NoKeys,
     Passed,
@@ -43,5 +46,6 @@ internal static class RefusalSections
     public static readonly RunbookSection SplitBrain = new("EtcdSplitBrain", "mitigation");
     public static readonly RunbookSection RolledBack = new("EtcdDataRolledBack", "diagnosis");
     public static readonly RunbookSection Unmounted = new("EtcdDataRolledBack", "a-volume-was-not-mounted");
+    public static readonly RunbookSection LogIn = new("Platforms", "log-in-with-a-password");
     public static readonly RunbookSection ChooseData = new("Restore", "2-choose-the-data");
 }

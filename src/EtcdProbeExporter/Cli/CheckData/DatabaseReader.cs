@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Globalization;
 using System.Text.Json;
 using EtcdProbeExporter.Cli.DbUsage;
 using EtcdProbeExporter.Etcd;
@@ -58,8 +59,9 @@ internal static class DatabaseReader
             meta.CheckLength(file.Length);
             var bolt = new BoltFile(file, meta, cancellationToken);
             var buckets = bolt.ReadBuckets();
-            data = data with { Members = ReadMembers(bolt, FindBucket(buckets, "members"u8)) };
-            var compactedRevision = ReadCompactedRevision(bolt, FindBucket(buckets, "meta"u8));
+            data = data with { Members = FindBucket(buckets, "members"u8) is { } members ? ReadMembers(bolt, members) : [] };
+            data = data with { RemovedIds = FindBucket(buckets, "members_removed"u8) is { } removed ? ReadRemovedIds(bolt, removed) : [] };
+            var compactedRevision = FindBucket(buckets, "meta"u8) is { } state ? ReadCompactedRevision(bolt, state) : 0;
             var (lastRevision, newestPut) = ReadNewest(bolt, FindBucket(buckets, "key"u8));
 
             // A compaction can remove the last revisions, if they are tombstones (etcd server/storage/mvcc/kvstore.go, restore).
@@ -84,14 +86,9 @@ internal static class DatabaseReader
         return null;
     }
 
-    private static List<ClusterMember> ReadMembers(BoltFile bolt, byte[]? bucket)
+    private static List<ClusterMember> ReadMembers(BoltFile bolt, byte[] bucket)
     {
         var members = new List<ClusterMember>();
-        if (bucket is null)
-        {
-            return members;
-        }
-
         try
         {
             bolt.VisitBucket(bucket, (_, json) => members.Add(MemberJson.Parse(json)));
@@ -104,14 +101,25 @@ internal static class DatabaseReader
         return [.. members.Take(ClusterMember.MaxMembers)];
     }
 
-    private static long ReadCompactedRevision(BoltFile bolt, byte[]? bucket)
+    /// <summary>Each key is an ID in hexadecimal (etcd server/storage/schema/membership.go, MustDeleteMemberFromBackend).</summary>
+    private static List<ulong> ReadRemovedIds(BoltFile bolt, byte[] bucket)
+    {
+        var ids = new List<ulong>();
+        bolt.VisitBucket(bucket, (key, _) =>
+        {
+            if (!ulong.TryParse(key, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id))
+            {
+                throw BoltFile.Damaged("the list of removed members has an invalid entry");
+            }
+
+            ids.Add(id);
+        });
+        return ids;
+    }
+
+    private static long ReadCompactedRevision(BoltFile bolt, byte[] bucket)
     {
         long revision = 0;
-        if (bucket is null)
-        {
-            return revision;
-        }
-
         bolt.VisitBucket(bucket, (key, value) =>
         {
             if (key.SequenceEqual("finishedCompactRev"u8) && value.Length == StoredRevision.RevisionLength)

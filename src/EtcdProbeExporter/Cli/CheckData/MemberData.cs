@@ -11,6 +11,9 @@ internal sealed record MemberData
     /// <summary>The member list in the database. It is empty if the member was killed before it committed one.</summary>
     public IReadOnlyList<ClusterMember> Members { get; init; } = [];
 
+    /// <summary>The database's record of removed members. A restore of etcd 3.4 keeps it, and can give a member its old ID again.</summary>
+    public IReadOnlyList<ulong> RemovedIds { get; init; } = [];
+
     /// <summary>Whether a member without a client URL in <see cref="Members"/> may have served nonetheless.</summary>
     public bool MayLackClientUrls { get; init; }
 
@@ -30,7 +33,7 @@ internal sealed record MemberData
 
     public ClusterMember? OwnRow => FindRow(Wal?.MemberId);
 
-    public bool ListsOnlyItself => Members.Count == 1 && OwnRow is not null;
+    public bool ListsNoOtherVoter => OwnRow is { } own && Members.All(member => member == own || member.IsLearner);
 
     /// <summary>A member publishes its client URLs when it first serves. If that may have been missed, its writes count instead.</summary>
     public bool HasServed => OwnRow is { ClientUrls.Count: > 0 } || (MayLackClientUrls && Revision > 1);

@@ -10,7 +10,8 @@ internal sealed record MemberJson(
     [property: JsonPropertyName("id")] ulong Id,
     [property: JsonPropertyName("name")] string? Name,
     [property: JsonPropertyName("peerURLs")] string?[]? PeerUrls,
-    [property: JsonPropertyName("clientURLs")] string?[]? ClientUrls)
+    [property: JsonPropertyName("clientURLs")] string?[]? ClientUrls,
+    [property: JsonPropertyName("isLearner")] bool IsLearner)
 {
     /// <exception cref="JsonException">The text does not describe a member.</exception>
     public static ClusterMember Parse(ReadOnlySpan<byte> json) =>
@@ -40,6 +41,7 @@ internal sealed record MemberJson(
             Name = member.Name ?? "",
             PeerURLs = { member.PeerUrls?.OfType<string>() ?? [] },
             ClientURLs = { member.ClientUrls?.OfType<string>() ?? [] },
+            IsLearner = member.IsLearner,
         });
     }
 }

@@ -20,10 +20,8 @@ internal static class PeerPort
     public static async Task<(RunningMember? Member, FailedRequest? Failure)> ListMembersAsync(
         EndpointAddress address, TlsCredentials credentials, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var tls = address.IsTls ? credentials.CreateClientOptions(address.Socket?.ServerName ?? address.Host) : null;
-        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11];
-        using var http = HttpClientFactory.Create(tls, timeout, address.Socket);
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        Exception? untrusted = null;
+        using var http = CreateClient(address, credentials, timeout, error => untrusted = error);
         try
         {
             using var response = await http.GetAsync(new Uri(address.Uri, "members"), cancellationToken);
@@ -39,7 +37,8 @@ internal static class PeerPort
             }
 
             var own = members.FirstOrDefault(member => MemberAddresses.Contains(member.PeerUrls, address));
-            return (new RunningMember(address.Authority, clusterId, own is null ? null : new EtcdId(own.Id), members), null);
+            var running = new RunningMember(address.Authority, clusterId, own is null ? null : new EtcdId(own.Id), members);
+            return (running with { IsVerified = untrusted is null }, null);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -47,11 +46,36 @@ internal static class PeerPort
         }
         catch (Exception e) when (e is HttpRequestException or IOException or JsonException)
         {
-            return Fail(TlsAlert.FindMessage(e) ?? e.GetBaseException().Message);
+            // A port with another CA likely rejects the client's certificate too, which can look like a closed connection.
+            return Fail(TlsAlert.FindMessage(untrusted ?? e) ?? e.GetBaseException().Message);
         }
 
         (RunningMember?, FailedRequest?) Fail(string error) =>
             (null, new FailedRequest(address.Authority, FailureKind.NoResponse, UntrustedText.Sanitize(error)));
+    }
+
+    /// <summary>Accepts any certificate, as those of <c>--peer-auto-tls</c> require, so its requests must carry no secret.</summary>
+    public static HttpClient CreateClient(
+        EndpointAddress address, TlsCredentials credentials, TimeSpan timeout, Action<Exception>? onUntrusted = null)
+    {
+        var tls = address.IsTls ? credentials.CreateClientOptions(address.Socket?.ServerName ?? address.Host) : null;
+        var validate = tls?.RemoteCertificateValidationCallback;
+        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11];
+        tls?.RemoteCertificateValidationCallback = (sender, certificate, chain, errors) =>
+        {
+            try
+            {
+                return validate!(sender, certificate, chain, errors);
+            }
+            catch (CertificateRejectedException e)
+            {
+                onUntrusted?.Invoke(e);
+                return true;
+            }
+        };
+        var http = HttpClientFactory.Create(tls, timeout, address.Socket);
+        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        return http;
     }
 
     private static EtcdId? ReadClusterId(HttpResponseMessage response) =>

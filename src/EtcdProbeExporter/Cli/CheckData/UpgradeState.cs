@@ -1,4 +1,3 @@
-using System.Net.Security;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd.Connection;
@@ -11,16 +10,11 @@ namespace EtcdProbeExporter.Cli.CheckData;
 /// </summary>
 internal static partial class UpgradeState
 {
-    private const int MaxResponseBytes = 4096;
-
     /// <summary>Returns whether the member runs etcd 3.6 in a cluster that is still at 3.5.</summary>
     public static async Task<bool> IsUpgradingAsync(
         EndpointAddress address, TlsCredentials credentials, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var tls = address.IsTls ? credentials.CreateClientOptions(address.Socket?.ServerName ?? address.Host) : null;
-        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11];
-        using var http = HttpClientFactory.Create(tls, timeout, address.Socket);
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        using var http = PeerPort.CreateClient(address, credentials, timeout);
         try
         {
             return MixedVersions().IsMatch(await http.GetStringAsync(new Uri(address.Uri, "version"), cancellationToken));

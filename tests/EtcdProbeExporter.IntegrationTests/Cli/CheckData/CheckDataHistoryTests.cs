@@ -1,4 +1,7 @@
+using EtcdProbeExporter.Cli.CheckData;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Load;
 using EtcdProbeExporter.IntegrationTests.Support;
 using static EtcdProbeExporter.IntegrationTests.Cli.CheckData.CheckDataRun;
 
@@ -68,6 +71,30 @@ public sealed class CheckDataHistoryTests
         (await RunAsync(etcd, forced, LongTimeout)).ShouldRefuse("cluster_id", SplitBrain);
     }
 
+    /// <summary>After a crash, the database is ahead of the WAL's commit index, and etcd 3.5.16 then skips the first removal.</summary>
+    [EtcdFact]
+    public async Task Member_that_was_forced_after_a_crash_is_refused()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var forced = etcd.Members[0];
+        await etcd.EtcdctlAsync(["put", "/a", "1"], forced);
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(ReadData().Revision == 2), Condition.Deadline, "the database has the put");
+        await Task.WhenAll(etcd.Members.Select(member => member.KillAsync()));
+        forced.ExtraArguments = ["--force-new-cluster"];
+        await StartServingAsync(etcd, forced);
+        await forced.StopAsync();
+        await StartServingAsync(etcd, etcd.Members[1], etcd.Members[2]);
+
+        var run = await RunAsync(etcd, forced, LongTimeout);
+
+        run.ShouldRefuse(etcd.Release.Name == "3.5" ? "removed_member" : "single_member", SplitBrain);
+        run.IsSafeToReplace.Should().BeFalse();
+        (ReadData().Members.Count + ReadData().RemovedIds.Count).Should().Be(3, "every release records the members that it has removed");
+
+        MemberData ReadData() => DataLocation.Find(etcd.GetDataDirectory(forced), walDirectory: null).Read(CancellationToken.None);
+    }
+
     [EtcdFact]
     public async Task Emptied_first_node_with_the_old_cluster_ID_is_refused()
     {
@@ -120,16 +147,32 @@ public sealed class CheckDataHistoryTests
         await using var etcd = await EtcdCluster.StartAsync();
         var (late, first, second) = (etcd.Members[0], etcd.Members[1], etcd.Members[2]);
         await etcd.EtcdctlAsync(["put", "/a", "1"], late);
+        var olderSnapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
+        await BulkKeys.PutRepeatedlyAsync(late, "/b", times: 50);
         var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
         await late.StopAsync();
         var old = await CopyAsync(etcd, late);
-        await ClusterRestore.RestoreDataAsync(etcd, snapshot, EtcdRelease.IsOlderThan("3.5") ? 0 : 1_000_000_000);
+        var bump = EtcdRelease.IsOlderThan("3.5") ? 0 : 1_000_000_000;
+        await ClusterRestore.RestoreDataAsync(etcd, olderSnapshot, bump);
+        var fromOlderFile = await CopyAsync(etcd, late);
+        await ClusterRestore.RestoreDataAsync(etcd, snapshot, bump);
         var restored = await CopyAsync(etcd, late);
 
         (await RunAsync(etcd, first)).ShouldApprove("no_response");
         await StartServingAsync(etcd, first, second);
         (await RunAsync(old, etcd.Endpoints, LongTimeout)).ShouldRefuse("served", RolledBack);
-        (await RunAsync(etcd, late, LongTimeout)).ShouldApprove();
+        (await RunAsync(fromOlderFile, etcd.Endpoints, LongTimeout)).ShouldRefuse("restore", Replace);
+
+        // Before 3.6, the row has no name, and only the state "existing" makes the leader send its keys. etcd_start requires that state.
+        string[] arguments = ["--peer-url", etcd.GetNode(late).PeerUrl, .. LongTimeout];
+        var empty = await RunAsync(Path.Combine(etcd.DataDirectory, "empty"), etcd.Endpoints, arguments);
+        ((string?)empty.Json["message"]).Should()
+            .Match(EtcdRelease.IsOlderThan("3.6") ? "OK to start: *initial-cluster-state=existing." : "Do not start: *just added*");
+
+        await BulkKeys.PutRepeatedlyAsync(first, "/c", times: 50);
+        var afterWrites = await RunAsync(etcd, late, LongTimeout);
+        afterWrites.ShouldApprove();
+        afterWrites.NotTested.Should().NotContain("restore");
 
         // Once the member has served, a directory that is restored again would replay the leader's log onto the snapshot.
         await StartServingAsync(etcd, late);

@@ -138,7 +138,7 @@ public sealed class CheckDataMemberTests
 
         (await RunAsync(etcd, last, LongTimeout)).ShouldApprove();
         Empty(etcd, last);
-        (await RunAsync(etcd, last, LongTimeout)).ShouldApprove("new_member");
+        (await RunAsync(etcd, last, LongTimeout)).ShouldRefuse("empty", Replace);
 
         await StartServingAsync(etcd, last);
         await etcd.EtcdctlAsync(["put", "/a", "1"], last);

@@ -17,7 +17,9 @@ public sealed class CheckDataOutageTests
         await using var etcd = await EtcdCluster.StartAsync();
         var behind = await etcd.GetFollowerAsync();
         var others = etcd.Members.Except([behind]).ToList();
+        var added = await etcd.WaitForEtcdctlAsync(["member", "add", "removed", "--learner", "--peer-urls", "http://127.0.0.1:1"]);
         await PutAndStopAsync(etcd, behind, "/a");
+        await etcd.WaitForEtcdctlAsync(["member", "remove", added.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1]]);
         await PutAndStopAsync(etcd, others[0], "/b");
 
         var withoutQuorum = await RunAsync(etcd, others[0]);
@@ -30,12 +32,13 @@ public sealed class CheckDataOutageTests
         (await RunAsync(missing, etcd.Endpoints, "--peer-url", etcd.GetNode(behind).PeerUrl))
             .ShouldRefuse("empty", "EtcdDataRolledBack#a-volume-was-not-mounted");
 
-        // The first member that returns lacks the last put, and serves only its peer port.
+        // The first member that returns lacks the last put and the removal, and serves only its peer port.
         await StartWithoutQuorumAsync(behind);
-        await WaitForMemberListAsync(behind, etcd.Members.Select(member => member.Endpoint));
+        await WaitForMemberListAsync(behind, etcd.Members.Select(member => member.Endpoint).Append("127.0.0.1:1\""));
         var ahead = await RunAsync(etcd, others[0]);
         ahead.ShouldApprove();
         ahead.Members.Should().ContainSingle();
+        ahead.NotTested.Should().Contain("removed_member");
 
         await behind.FreezeAsync();
         (await RunAsync(etcd, others[0], "--command-timeout", "1s")).ShouldApprove("no_response");
@@ -56,6 +59,33 @@ public sealed class CheckDataOutageTests
 
         (await RunAsync(member.DatabaseFile, etcd.Endpoints)).ShouldApprove("has_keys");
         (await RunAsync(snapshot, etcd.Endpoints)).ShouldRefuse("no_keys", "Restore#2-choose-the-data");
+    }
+
+    /// <summary>kubeadm adds each member as a learner, and the database of etcd 3.5.16 still calls it one after its promotion.</summary>
+    [EtcdFact]
+    public async Task First_member_may_start_next_to_its_learner_before_and_after_the_promotion()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        var first = etcd.Members[0];
+        var directory = etcd.GetDataDirectory(first);
+        var learner = await etcd.AddLearnerAsync();
+        var endpoints = $"{first.Endpoint},{learner.Endpoint}";
+        await etcd.WaitForEtcdctlAsync(["get", "/a", "--consistency", "s"], learner);
+        await PutAndStopAsync(etcd, first, "/a");
+
+        (await RunAsync(directory, endpoints)).ShouldApprove();
+        await learner.KillAsync();
+        (await RunAsync(directory, endpoints)).ShouldApprove("no_response");
+        (await RunAsync(directory, $"{endpoints},127.0.0.1:{first.PeerPort}")).ShouldRefuse("single_member", "EtcdSplitBrain#mitigation");
+
+        learner.Start();
+        await StartServingAsync(etcd, first);
+        await etcd.WaitForEtcdctlAsync(["member", "promote", learner.MemberId!], first);
+        await etcd.WaitForEtcdctlAsync(["get", "/a"], learner);
+        await first.StopAsync();
+        (await RunAsync(directory, endpoints, "--command-timeout", "2s")).ShouldApprove();
+        await learner.KillAsync();
+        (await RunAsync(directory, endpoints)).ShouldApprove("no_response");
     }
 
     [EtcdFact]
@@ -98,8 +128,9 @@ public sealed class CheckDataOutageTests
 
         await ShouldApproveAsync([.. root, .. LongTimeout]);
         await ShouldApproveAsync([.. tls, "--user", ProbeUser.Credentials, .. LongTimeout], "last_put");
-        await ShouldApproveAsync([.. tls, "--user", "root:wrong", .. LongTimeout], "revision", "last_put");
+        (await RunAsync(etcd, member, [.. tls, "--user", "root:wrong", .. LongTimeout])).ShouldRejectLogin();
 
+        // etcd takes the user from the certificate, and denies the reads.
         var withoutPassword = await ExporterProcess.RunAsync(
             ["check-data", etcd.GetDataDirectory(member), "--endpoints", etcd.Endpoints, .. tls, .. LongTimeout],
             new Dictionary<string, string> { ["ETCDCTL_USER"] = "root" });
@@ -137,19 +168,29 @@ public sealed class CheckDataOutageTests
     }
 
     [EtcdFact]
-    public async Task Login_that_times_out_is_no_response_when_the_peer_port_rejects_the_client()
+    public async Task Login_is_needed_only_with_a_quorum_and_an_emptied_member_is_found_behind_an_untrusted_certificate()
     {
-        await using var etcd = await EtcdCluster.StartAsync(2, ["--peer-cert-file", "", "--peer-auto-tls"]);
+        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--peer-cert-file", "", "--peer-auto-tls"]);
+        var member = etcd.Members[0];
+        var emptied = etcd.Members[1];
         foreach (var command in ProbeUser.SetupCommands)
         {
             await etcd.EtcdctlAsync(command);
         }
 
-        await PutAndStopAsync(etcd, etcd.Members[0], "/a", "--user", "root:root");
+        await PutAndStopAsync(etcd, member, "/a", "--user", "root:root");
+        await etcd.WaitForEtcdctlAsync(["--user", "root:root", "put", "/b", "1"]);
+        (await RunAsync(etcd, member, LongTimeout)).ShouldRejectLogin();
 
-        // Older releases list the members without a login.
-        var run = await RunAsync(etcd, etcd.Members[0], "--user", "root:root");
-        run.ShouldApprove(run.Members.Count == 0 ? "no_response" : "passed");
+        await emptied.KillAsync();
+        var withoutQuorum = await Task.WhenAll(
+            RunAsync(etcd, member), RunAsync(etcd, member, "--user", "root:root"), RunAsync(etcd, member, "--user", "root:wrong"));
+        withoutQuorum.Should().AllSatisfy(run => run.ShouldApprove());
+
+        await etcd.Members[2].KillAsync();
+        Empty(etcd, emptied);
+        await StartWithoutQuorumAsync(emptied);
+        (await RunAsync(etcd, member)).ShouldRefuse("served", "EtcdDataRolledBack#diagnosis");
     }
 
     /// <summary>etcd 3.4 and 3.5 open the peer port before they have rebuilt the member list from the WAL.</summary>

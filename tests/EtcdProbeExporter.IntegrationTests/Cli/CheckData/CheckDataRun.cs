@@ -75,6 +75,8 @@ internal sealed record CheckDataRun(int ExitCode, JsonNode Json)
     public void ShouldRefuse(string reason, string runbook) =>
         (ExitCode, (string?)Json["reason"], (string?)Json["runbook"]).Should().Be((1, reason, runbook), "{0}", Json.ToJsonString());
 
+    public void ShouldRejectLogin() => (ExitCode, (string?)Json["reason"]).Should().Be((2, "login"), "{0}", Json.ToJsonString());
+
     private static Task<string> WaitForLogAsync(EtcdMember member, string text) => Condition.EventuallyAsync(
         () => Task.FromResult(member.Log), log => log.Contains(text, StringComparison.Ordinal),
         Condition.Deadline, $"{member.Name} logs {text}");

@@ -11,6 +11,7 @@ public sealed class DataEvaluatorTests
     private static readonly EtcdId Cluster = new(0xc);
     private static readonly ClusterMember[] AllServed = [Served(1), Served(2), Served(3)];
     private static readonly ClusterMember[] NoneServed = [Unserved(1), Unserved(2), Unserved(3)];
+    private static readonly ClusterMember[] JustAdded = [Unserved(1) with { Name = "" }, Served(2), Served(3)];
     private static readonly LinearizableRead Agrees = new("m2", 10, PutComparison.Same, null);
 
     private static readonly MemberData Data = new()
@@ -20,6 +21,8 @@ public sealed class DataEvaluatorTests
         Revision = 10,
         NewestPut = new StoredPut(10, [1], [2]),
     };
+
+    private static readonly MemberData Restored = new() { Wal = Data.Wal with { HasNeverJoined = true }, Members = NoneServed };
 
     [Fact]
     public void Member_that_is_still_joining_counts_only_without_a_quorum()
@@ -45,15 +48,97 @@ public sealed class DataEvaluatorTests
     }
 
     [Fact]
-    public void Lists_that_lack_client_URLs_approve_an_empty_directory_only_for_a_row_without_a_name()
+    public void Data_that_has_never_joined_is_refused_for_a_row_with_a_name_if_the_lists_lack_client_URLs()
     {
-        var added = Unserved(4) with { Name = "" };
-        var evidence = new ClusterEvidence { Members = [Running(2, [Unserved(1), Served(2), added])], MayLackClientUrls = true };
-        var bootstrapped = new MemberData { Wal = Data.Wal! with { HasNeverJoined = true } };
+        var evidence = new ClusterEvidence { Members = [Running(2, [Unserved(1), Served(2)])], MayLackClientUrls = true };
 
-        DataEvaluator.Evaluate(new MemberData(), evidence, new EndpointAddress("http", "m4", 2380)).IsRefusal.Should().BeFalse();
-        DataEvaluator.Evaluate(new MemberData(), evidence, new EndpointAddress("http", "m1", 2380)).IsRefusal.Should().BeTrue();
-        DataEvaluator.Evaluate(bootstrapped, evidence, peerUrl: null).Reason.Should().Be(VerdictReason.Empty);
+        DataEvaluator.Evaluate(Restored, evidence, peerUrl: null).Reason.Should().Be(VerdictReason.Empty);
+    }
+
+    [Fact]
+    public void Rejected_login_is_an_error_unless_another_read_succeeds()
+    {
+        RunningMember[] members = [Running(2, AllServed)];
+        var failed = new LinearizableRead("m3", null, PutComparison.NotMade, "failed");
+        var rejected = failed with { IsLoginRejected = true };
+
+        Evaluate(Data, members, rejected, failed).Should().BeEquivalentTo(new { Reason = VerdictReason.Login, IsSafeToReplace = false });
+        Evaluate(Data, members, rejected, Agrees).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(Data, members, failed).NotTested.Select(test => test.Test).Should().Equal(VerdictReason.Revision, VerdictReason.LastPut);
+    }
+
+    [Fact]
+    public void Removal_that_the_cluster_lacks_refuses_only_with_a_quorum_and_if_no_member_has_applied_it()
+    {
+        var data = Data with { Members = [Served(1), Served(2)], RemovedIds = [3] };
+        RunningMember[] unaware = [Running(2, AllServed)];
+
+        Evaluate(data, unaware, Agrees).Should().BeEquivalentTo(new { Reason = VerdictReason.RemovedMember, IsSafeToReplace = false });
+        Evaluate(data, unaware, new LinearizableRead("m2", null, PutComparison.NotMade, "") { IsDenied = true })
+            .Reason.Should().Be(VerdictReason.RemovedMember);
+        Evaluate(data, [Running(3, AllServed), Running(2, [Served(1), Served(2)])], Agrees).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(data, unaware).NotTested.Should().Contain(test => test.Test == VerdictReason.RemovedMember);
+    }
+
+    /// <summary>A restore of etcd 3.4 keeps the record of removed members, and the same token gives a member its old ID.</summary>
+    [Fact]
+    public void Removal_from_before_a_restore_does_not_refuse()
+    {
+        RunningMember[] members = [Running(2, [Unserved(1), Served(2), Served(3)])];
+
+        Evaluate(Data with { RemovedIds = [3] }, [Running(2, AllServed)], Agrees).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(Restored with { Members = [], RemovedIds = [3] }, members, Agrees).Reason.Should().Be(VerdictReason.Passed);
+    }
+
+    [Fact]
+    public void Learners_do_not_count_as_other_members_unless_they_have_been_promoted()
+    {
+        var learner = Served(4) with { IsLearner = true };
+        var data = Data with { Members = [Served(1), learner] };
+
+        Evaluate(data, [Running(2, [.. AllServed, learner])]).Reason.Should().Be(VerdictReason.SingleMember);
+        Evaluate(data, [Running(4, [Served(1), learner])]).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(data with { Members = [Served(1)] }, [Running(4, [Served(1), learner])]).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(data, [Running(4, [Served(1), Served(4), Served(5)])], Agrees).Reason.Should().Be(VerdictReason.Passed);
+    }
+
+    [Theory]
+    [InlineData(11, 10, true)]
+    [InlineData(10, 10, false)]
+    [InlineData(10, 18, false)]
+    [InlineData(10, 19, true)]
+    [InlineData(1, 9, false)]
+    [InlineData(1, 10, true)]
+    public void Data_that_has_never_joined_must_be_within_the_raft_index_of_the_cluster(long revision, long clusterRevision, bool isRefused)
+    {
+        var data = Restored with { Revision = revision };
+        RunningMember[] members = [Running(2, [Unserved(1), Served(2), Served(3)])];
+        var read = Agrees with { Revision = clusterRevision, RaftIndex = 8 };
+
+        Evaluate(data, members, read).Reason.Should().Be(isRefused ? VerdictReason.Restore : VerdictReason.Passed);
+        Evaluate(data with { Wal = Data.Wal }, members, read).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(data, members, read with { RaftIndex = null }).NotTested.Should().Contain(test => test.Test == VerdictReason.Restore);
+    }
+
+    [Fact]
+    public void List_from_an_untrusted_peer_port_can_refuse_and_proves_nothing()
+    {
+        var untrusted = Running(2, AllServed) with { IsVerified = false };
+        var damaged = new MemberData { Wal = Data.Wal, Damage = "torn" };
+
+        Evaluate(Data, [untrusted]).Reason.Should().Be(VerdictReason.Passed);
+        Evaluate(Data, [untrusted with { Members = NoneServed }]).Reason.Should().Be(VerdictReason.Served);
+        Evaluate(damaged, [untrusted]).IsSafeToReplace.Should().BeFalse();
+        Evaluate(new MemberData(), [untrusted with { Members = JustAdded }]).Reason.Should().Be(VerdictReason.Empty);
+    }
+
+    [Fact]
+    public void First_line_says_if_tests_were_not_made()
+    {
+        RunningMember[] members = [Running(2, AllServed)];
+
+        new DataReport(Evaluate(Data, members, Agrees), Data).FormatVerdict().Should().StartWith("OK to start: ");
+        new DataReport(Evaluate(Data, members), Data).FormatVerdict().Should().StartWith("OK to start, but some tests were not made: ");
     }
 
     [Fact]
@@ -133,26 +218,29 @@ public sealed class DataEvaluatorTests
     }
 
     [Fact]
-    public void Empty_directory_is_refused_if_any_member_knows_that_it_has_served_or_is_in_another_cluster()
+    public void Empty_directory_passes_only_for_a_row_without_a_name_to_which_no_member_objects()
     {
         var empty = new MemberData();
-        var emptied = Running(2, NoneServed);
+        var host = Running(2, JustAdded);
 
-        Evaluate(empty, [emptied]).Reason.Should().Be(VerdictReason.NewMember);
-        Evaluate(empty, [emptied, Running(3, AllServed)]).Reason.Should().Be(VerdictReason.Empty);
-        Evaluate(empty, [emptied, Running(3, [Served(3)]) with { ClusterId = new(0xd) }]).Reason.Should().Be(VerdictReason.Empty);
-        DataEvaluator.Evaluate(empty, new ClusterEvidence { Members = [emptied] }, peerUrl: null)
+        Evaluate(empty, [host]).Reason.Should().Be(VerdictReason.NewMember);
+        Evaluate(empty, [Running(2, NoneServed)]).Explanation.Should().Contain("a new cluster are started without etcd_start");
+        Evaluate(empty, [host, Running(3, AllServed)]).Reason.Should().Be(VerdictReason.Empty);
+        Evaluate(empty, [host, Running(3, [Served(3)]) with { ClusterId = new(0xd) }]).Reason.Should().Be(VerdictReason.Empty);
+        DataEvaluator.Evaluate(empty, new ClusterEvidence { Members = [host] }, peerUrl: null)
             .Explanation.Should().Contain("--peer-url");
     }
 
     [Fact]
-    public void Rejection_is_an_error_unless_a_member_responds_or_a_login_times_out()
+    public void Rejection_is_an_error_unless_a_trusted_member_responds_or_a_login_or_read_times_out()
     {
         var rejected = new FailedRequest("m2", FailureKind.Rejected, "");
         var evidence = new ClusterEvidence { Failures = [rejected, rejected with { Kind = FailureKind.NoResponse }] };
 
         evidence.IsRejected.Should().BeTrue();
         (evidence with { Members = [Running(2, AllServed)] }).IsRejected.Should().BeFalse();
+        (evidence with { Members = [Running(2, AllServed) with { IsVerified = false }] }).IsRejected.Should().BeTrue();
+        (evidence with { Reads = [new("m2", null, PutComparison.NotMade, "") { HasTimedOut = true }] }).IsRejected.Should().BeFalse();
         (evidence with { Failures = [rejected, rejected with { Kind = FailureKind.LoginTimedOut }] }).IsRejected.Should().BeFalse();
     }
 

@@ -47,6 +47,22 @@ public sealed class DataFilesTests : IDisposable
     }
 
     [Fact]
+    public async Task Data_in_a_subdirectory_is_named_unless_the_shell_functions_put_it_there()
+    {
+        var database = new TestDatabase().Put("/a", 1).Build();
+        Write("member/snap/db", new TestDatabase().Build());
+        Write("member.old-1/snap/db", database);
+        Write("restore-abcd/member/snap/db", database);
+        DataLocation.FindNested(_directory).Should().BeNull();
+
+        Write("default/member/snap/db", database);
+        var run = await CliRun.RunAsync($"check-data {_directory}");
+
+        (run.ExitCode, run.Output).Should().Be((2, ""));
+        run.Error.Should().Contain($"{_directory} has no data, but {_directory}/default has");
+    }
+
+    [Fact]
     public void Member_directory_is_read_under_any_name()
     {
         Write("member.old-1/snap/db", new TestDatabase().Put("/a", 1).Build());
