@@ -16,7 +16,7 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
 
     private static readonly CommandFlag<Uri?> Exporter = new(
         "--exporter", ValueParsers.ExporterUrl,
-        "URL of a running exporter that monitors the cluster; used to look up the leader and the members' names and nodes");
+        "URL of a running exporter that monitors the cluster; used to look up the first step and the members' names and nodes");
 
     private static readonly CommandFlag<string?> HttpConfigFile = new(
         "--http.config.file", ValueParsers.File, "HTTP client configuration for --exporter (basic_auth, tls_config), as in promtool");
@@ -29,9 +29,9 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
     protected override string Usage => """
         Usage: etcd-probe-exporter runbook [NAME] [flags]
 
-        Prints the runbook for the alert NAME: the first step, followed by meaning,
-        impact, diagnosis and mitigation. NAME can also be a shared procedure, such as
-        Platforms. Without NAME, lists all runbooks.
+        Prints the runbook for the alert NAME: its meaning, impact, diagnosis and
+        mitigation. NAME can also be a shared procedure, such as Platforms. Without
+        NAME, lists all runbooks.
 
         The commands in the runbook are filled in with your cluster's endpoints and
         certificate paths. These come from the same settings that check uses, or from a

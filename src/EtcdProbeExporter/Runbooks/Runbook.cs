@@ -12,8 +12,8 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, Markdo
 {
     public const string IndexName = "README";
 
-    private const string UnknownCauseStep =
-        "Run etcd-probe-exporter check or open the status page. The first step depends on the cause, which both of them report.";
+    /// <summary>The heading of the cluster's first step.</summary>
+    public const string StepTitle = "Do now";
 
     private const string MissingCommandHint =
         "If a Kubernetes node has no `etcd-probe-exporter` command, [define it first](Platforms.md#run-the-exporters-commands).";
@@ -46,27 +46,6 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, Markdo
         }
 
         return new Runbook(name, alert, alert?.Summary ?? title, blocks);
-    }
-
-    /// <summary>
-    /// Returns the first step for the problem that the exporter currently observes, or else the alert's default step if it applies to
-    /// every cause. The result is plain text, or null for a shared procedure.
-    /// </summary>
-    public string? GetFirstStep(RunbookSubstitutions values)
-    {
-        if (Alert is null)
-        {
-            return null;
-        }
-
-        if (values.Context.DoNow is { } diagnosed)
-        {
-            return diagnosed;
-        }
-
-        var steps = RunbookSteps.ForAlert(Name);
-        var appliesToEveryCause = steps.Steps.Count == 1 || Alert.DescribesDefaultStep;
-        return appliesToEveryCause ? values.ExpandText(SectionReference.Expand(steps.DefaultText)) : UnknownCauseStep;
     }
 
     /// <summary>Returns the heading with the given anchor, or null if there is none.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Checks.Evidence;
@@ -28,8 +27,8 @@ internal sealed record RunbookContext
     /// <summary>The members' addresses, in etcdctl's format. Empty if they are unknown.</summary>
     public IReadOnlyList<string> Endpoints { get => field ?? []; init; } = [];
 
-    /// <summary>The endpoint to take a snapshot from. If health is known, it is a responding member with the most recent data.</summary>
-    public string? One { get; init; }
+    /// <summary>Any endpoint of the cluster, which identifies it and its scheme if <see cref="Endpoints"/> is empty.</summary>
+    public string? Seed { get; init; }
 
     /// <summary>The affected endpoint, or null if there is none or it is unknown.</summary>
     public RunbookEndpoint? Concerned { get; init; }
@@ -72,10 +71,7 @@ internal sealed record RunbookContext
     /// <summary>The cluster's current diagnosis and its time, whichever runbook is open. Null if the cluster state is unknown.</summary>
     public string? Headline { get; init; }
 
-    /// <summary>The current problem that corresponds to this runbook's alert, or null if there is none or it is unknown.</summary>
-    public string? Wrong { get; init; }
-
-    /// <summary>The step for <see cref="Wrong"/>, or else the step that replaces the alert's own. Null if there is neither.</summary>
+    /// <summary>The cluster's current first step, whichever runbook is open. Null if there is none or the state is unknown.</summary>
     public string? DoNow { get; init; }
 
     /// <summary>The shell command with which <see cref="DoNow"/> ends, or null.</summary>
@@ -84,13 +80,13 @@ internal sealed record RunbookContext
     /// <summary>The section that does what <see cref="DoNow"/> says, or null.</summary>
     public RunbookSection? DoNowSection { get; init; }
 
+    /// <summary>The label of the endpoint that <see cref="DoNow"/> is about, or null.</summary>
+    public string? DoNowEndpoint { get; init; }
+
     /// <summary>The ID, in hex, of the member to which a current step transfers leadership. Null if no step advises a transfer.</summary>
     public string? Successor { get; init; }
 
-    /// <summary>
-    /// A notice that the alert may already be resolved, or the finding that suggests otherwise. Null if there is a problem that requires
-    /// action or the cluster state is unknown.
-    /// </summary>
+    /// <summary>Why the cluster is unknown to this exporter, or null.</summary>
     public string? Notice { get; init; }
 
     /// <summary>Creates the context from the configuration alone.</summary>
@@ -104,7 +100,7 @@ internal sealed record RunbookContext
             Endpoints = cluster.Discover ? [] : [.. cluster.Endpoints.Select(FormatAddress)], // Seeds need not be all members.
             User = cluster.Auth?.Username,
             KeyPrefix = cluster.Probe.KeyPrefix == ProbeAccess.Default.KeyPrefix ? null : cluster.Probe.KeyPrefix, // Flags cannot set it.
-            One = cluster.Endpoints.Select(FormatAddress).FirstOrDefault(),
+            Seed = cluster.Endpoints.Select(FormatAddress).FirstOrDefault(),
             Concerned = endpoint is null ? null : CreateConfiguredEndpoint(endpoint, cluster),
         };
         return context.WithCredentials(cluster);
@@ -118,6 +114,7 @@ internal sealed record RunbookContext
     {
         var state = diagnosis.State;
         var affected = state.FindEndpoint(endpoint);
+        var step = diagnosis.FirstStep;
         var successor = diagnosis.Findings.Select(f => diagnosis.GetStep(f)?.Successor).FirstOrDefault(id => id is not null);
         var context = new RunbookContext
         {
@@ -125,13 +122,16 @@ internal sealed record RunbookContext
             Endpoints = GetMemberAddresses(state, configuration),
             User = state.Access.User,
             KeyPrefix = state.Access.KeyPrefix,
-            One = FindSnapshotSource(state),
+            Seed = state.Endpoints.Select(e => FormatAddress(e.Probes.Address)).FirstOrDefault(),
             Concerned = affected is null ? null : CreateEndpoint(affected, diagnosis, exporter),
             Order = GetRollingOrder(state),
             InitialCluster = FormatInitialCluster(state),
             Exporter = exporter?.ToString().TrimEnd('/'),
             Successor = successor is { } id ? EtcdId.Format(id) : null,
-            Notice = GetNotice(diagnosis, affected),
+            DoNow = step?.Text,
+            DoNowCommand = step?.Command,
+            DoNowSection = step is null ? null : RunbookSection.ForStep(step),
+            DoNowEndpoint = step?.Endpoint,
         };
         return context.WithCredentials(configuration) with { HasForeignPaths = true };
     }
@@ -218,13 +218,6 @@ internal sealed record RunbookContext
     private static bool IsMember(EndpointHealth endpoint, ClusterState state) =>
         endpoint.Probes.Kind is null or EndpointKind.Member && !EndpointConditions.IsProxy(endpoint, state);
 
-    private static string? FindSnapshotSource(ClusterState state) => state.Endpoints
-        .Where(e => e.Probes.Status is not null && IsMember(e, state))
-        .OrderByDescending(e => e.IsHealthy)
-        .ThenByDescending(e => e.Probes.Status!.RaftIndex)
-        .Select(e => FormatAddress(e.Probes.Address))
-        .FirstOrDefault();
-
     /// <summary>Returns null unless every member has a unique name and a peer URL.</summary>
     private static string? FormatInitialCluster(ClusterState state)
     {
@@ -288,33 +281,6 @@ internal sealed record RunbookContext
             .ToList();
         return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
     }
-
-    private static string? GetNotice(Diagnosis diagnosis, EndpointHealth? affected)
-    {
-        if (!RequiresNoAction(diagnosis, affected))
-        {
-            return null;
-        }
-
-        var abnormal = affected is null
-            ? diagnosis.Findings.FirstOrDefault(f => f.IsNotice)
-            : diagnosis.Findings.FirstOrDefault(f => IsAbnormalFor(f, affected.Label));
-        if (abnormal is not null)
-        {
-            return $"The exporter currently reports: {abnormal.Text}.";
-        }
-
-        var subject = affected?.Label ?? $"cluster {diagnosis.State.Name}";
-        return $"The exporter currently reports no problems with {subject}. Confirm that the alert is still firing before you act.";
-    }
-
-    /// <summary>Whether the finding reports the endpoint as degraded, or is a notice about the endpoint or the whole cluster.</summary>
-    private static bool IsAbnormalFor(Finding finding, string endpoint) =>
-        finding.DegradedEndpoints.Contains(endpoint) || (finding.IsNotice && (finding.Endpoint is null || finding.Endpoint == endpoint));
-
-    private static bool RequiresNoAction(Diagnosis diagnosis, EndpointHealth? affected) => affected is null
-        ? diagnosis.IsHealthy
-        : affected.IsHealthy && diagnosis.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
 
     // Without a scheme, etcdctl uses TLS only if it is given a certificate.
     private static string FormatAddress(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;

@@ -35,7 +35,7 @@ internal sealed partial class RunbookHtmlWriter(HtmlBuilder html, RunbookSubstit
                 case CodeBlock code:
                     var lines = code.GetCommands();
                     RequestMembers(lines);
-                    WriteCommands(lines.SelectMany(values.ExpandCommand), CommandBlock.IsScript(lines));
+                    WriteCommands(values.ExpandBlock(lines), CommandBlock.IsScript(lines));
                     break;
                 case Table table:
                     WriteTable(table.GetRows());
@@ -189,7 +189,7 @@ internal sealed partial class RunbookHtmlWriter(HtmlBuilder html, RunbookSubstit
         }
         else
         {
-            html.Add($"{values.ExpandText(text)}");
+            html.Add($"{text}");
         }
     }
 

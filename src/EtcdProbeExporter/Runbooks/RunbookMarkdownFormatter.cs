@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Runbooks;
 
@@ -12,22 +12,23 @@ internal static partial class RunbookMarkdownFormatter
         var linked = RunbookLinkRegex().Replace(markdown, link => link.Value + query);
         var filled = CodeRegex().Replace(linked, code => FormatCode(code, values));
         var titleLength = filled.IndexOf('\n', StringComparison.Ordinal) + 1;
-        var introduction = GetIntroduction(markdown, values, query).Select(paragraph => $"\n{paragraph}\n");
+        var introduction = GetIntroduction(markdown, values).Select(paragraph => $"\n{paragraph}\n");
         return filled.Insert(titleLength, string.Concat(introduction));
     }
 
-    private static IEnumerable<string> GetIntroduction(string markdown, RunbookSubstitutions values, string query)
+    private static IEnumerable<string> GetIntroduction(string markdown, RunbookSubstitutions values)
     {
         var context = values.Context;
-        foreach (var text in new[] { context.DescribeCluster(), context.Headline, context.Wrong ?? context.Notice }.OfType<string>())
+        foreach (var text in new[] { context.DescribeCluster(), context.Headline, context.Notice }.OfType<string>())
         {
             yield return Escape(text);
         }
 
         if (context is { DoNow: { } step, DoNowSection: { } section })
         {
+            var query = RunbookLink.GetQuery(context.Cluster, context.DoNowEndpoint);
             var link = $"[{section.FindHeading()}]({section.Page}.md{query}#{section.Anchor})";
-            yield return $"**{RunbookSteps.SectionTitle}:** {Escape(step)} {link}";
+            yield return $"**{Runbook.StepTitle}:** {Escape(step)} {link}";
         }
 
         if (values.FindMemberList(markdown.Split('\n')) is { } members)
@@ -46,7 +47,7 @@ internal static partial class RunbookMarkdownFormatter
         // In a list item, each line has the indentation of the fence.
         var indent = code.Groups["indent"].Value;
         var lines = code.Value.Split('\n').Select(line => line.StartsWith(indent, StringComparison.Ordinal) ? line[indent.Length..] : line);
-        return string.Join('\n', lines.SelectMany(values.ExpandCommand).Select(line => indent + line));
+        return string.Join('\n', values.ExpandBlock([.. lines]).Select(line => indent + line));
     }
 
     /// <summary>Keeps the names of a cluster and its members from becoming markup.</summary>

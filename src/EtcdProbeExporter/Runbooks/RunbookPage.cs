@@ -29,34 +29,15 @@ internal static class RunbookPage
         WriteCluster(html, values.Context);
         if (runbook.Alert is not null)
         {
-            html.Add($"<p>{values.Context.Wrong ?? runbook.Summary}</p>\n");
+            html.Add($"<p>{runbook.Summary}</p>\n");
         }
 
-        if (values.Context is { Wrong: null, Notice: { } notice })
+        if (values.Context.Notice is { } notice)
         {
             html.Add($"<p class=\"calm\">{notice}</p>\n");
         }
 
-        if (runbook.GetFirstStep(values) is { } step)
-        {
-            html.Add($"<section class=\"first\">\n<h2>{RunbookSteps.SectionTitle}</h2>\n<p>{step}</p>\n");
-            if (values.Context.DoNowSection is { } section)
-            {
-                html.Add($"<p><a href=\"{section.Page}{query}#{section.Anchor}\">{section.Page}: {section.FindHeading()}</a></p>\n");
-            }
-
-            html.AddLiteral("<p><small><a href=\"#diagnosis\">Diagnosis</a> <a href=\"#mitigation\">Mitigation</a>");
-
-            // A name alone can be an ordinary word, as in "Restore connectivity".
-            var named = Runbook.All.Where(page => page.Alert is null && step.Contains($"runbook {page.Name}", StringComparison.Ordinal));
-            foreach (var shared in named)
-            {
-                html.Add($" <a href=\"{shared.Name}{query}\">{shared.Name}</a>");
-            }
-
-            html.AddLiteral("</small></p>\n</section>\n");
-        }
-
+        WriteFirstStep(html, values.Context);
         new RunbookHtmlWriter(html, values, query).WriteBlocks(runbook.Blocks);
         return EndPage(html);
     }
@@ -102,6 +83,18 @@ internal static class RunbookPage
 
             html.AddLiteral("</p>\n");
         }
+    }
+
+    private static void WriteFirstStep(HtmlBuilder html, RunbookContext context)
+    {
+        if (context is not { DoNow: { } step, DoNowSection: { } section })
+        {
+            return;
+        }
+
+        var query = RunbookLink.GetQuery(context.Cluster, context.DoNowEndpoint);
+        html.Add($"<section class=\"first\">\n<h2>{Runbook.StepTitle}</h2>\n<p>{step}</p>\n");
+        html.Add($"<p><a href=\"{section.Page}{query}#{section.Anchor}\">{section.Page}: {section.FindHeading()}</a></p>\n</section>\n");
     }
 
     private static string GetHeading(Severity? severity) => severity switch

@@ -1,12 +1,11 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 
 namespace EtcdProbeExporter.Runbooks;
 
 /// <summary>
-/// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands,
+/// Substitutes a cluster's values for the examples in a runbook. Values go into the <c>export</c> lines of commands,
 /// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out, with a placeholder for
 /// the example, and commands that need it fail. The endpoints of a known cluster are the exception, because etcdctl would then reach
 /// whichever cluster the shell has selected. The reader lists them in a <see cref="MemberListVariable"/>.
@@ -19,22 +18,6 @@ internal sealed partial class RunbookSubstitutions
 
     private const string MetricsVariable = "METRICS";
 
-    /// <summary>The fallback phrases for placeholders without a value, keyed by the text that they replace.</summary>
-    private static readonly Dictionary<string, string> Fallbacks = new(StringComparer.Ordinal)
-    {
-        ["member {member} on node {node}"] = "the affected member",
-        ["member {member}"] = "the affected member",
-        ["node {node}"] = "the member's node",
-        ["cluster {cluster}"] = "the cluster",
-        ["{endpoint}"] = "the affected endpoint",
-        ["{member}"] = "the member",
-        ["{node}"] = "the member's node",
-        ["{cluster}"] = "the cluster",
-    };
-
-    /// <summary>The values for prose, keyed by placeholder name.</summary>
-    private readonly Dictionary<string, string> _placeholders = [];
-
     /// <summary>The shell-quoted values for commands, keyed by variable name.</summary>
     private readonly Dictionary<string, string> _variables = [];
 
@@ -44,20 +27,15 @@ internal sealed partial class RunbookSubstitutions
     public RunbookSubstitutions(RunbookContext context)
     {
         Context = context;
-        SetPlaceholder("cluster", context.Cluster);
         SetVariable(EndpointsVariable, context.Endpoints.Count > 0 ? string.Join(',', context.Endpoints) : null);
         SetVariable("PROBE_USER", context.User is { Length: > 0 } user ? user : null);
         SetVariable("KEY_PREFIX", context.KeyPrefix);
-        SetVariable("ONE", context.One);
         SetVariable("INITIAL_CLUSTER", context.InitialCluster);
         SetVariable(
             "EXPORTER", Uri.TryCreate(context.Exporter, UriKind.Absolute, out var url) && url is { Scheme: "http", AbsolutePath: "/" }
             ? url.Authority : null);
         if (context.Concerned is { } affected)
         {
-            SetPlaceholder("endpoint", affected.Label);
-            SetPlaceholder("node", affected.Node);
-            SetPlaceholder("member", affected.Member.Length > 0 ? affected.Member : affected.Label);
             SetVariable(EndpointVariable, affected.Address);
             SetVariable("MEMBER", affected is { IsReplacementCandidate: true, Member.Length: > 0 } ? affected.Member : null);
             SetVariable("NODE", affected.Member.Length > 0 ? affected.Member : null); // kubeadm names each member after its node.
@@ -67,13 +45,13 @@ internal sealed partial class RunbookSubstitutions
 
         if (context.Cluster is { } cluster && !_variables.ContainsKey(EndpointsVariable))
         {
-            _memberList = new MemberListVariable(cluster, $"{context.Fingerprint} {context.Exporter ?? context.One}");
+            _memberList = new MemberListVariable(cluster, $"{context.Fingerprint} {context.Exporter ?? context.Seed}");
         }
     }
 
     public RunbookContext Context { get; }
 
-    private bool IsTls => Context.Endpoints.Append(Context.One).Append(Context.Concerned?.Address).OfType<string>().Any(endpoint =>
+    private bool IsTls => Context.Endpoints.Append(Context.Seed).Append(Context.Concerned?.Address).OfType<string>().Any(endpoint =>
         endpoint.StartsWith("https:", StringComparison.Ordinal) || UnixSocketUrl.Parse(endpoint) is (_, true));
 
     /// <summary>
@@ -86,22 +64,16 @@ internal sealed partial class RunbookSubstitutions
         ("--key", "ETCDCTL_KEY", Context.KeyFile!),
     }.Where(file => file.Item3 is not null && IsTls);
 
-    /// <summary>Replaces the placeholders in prose with their values, or with fallback phrases. Values are not expanded again.</summary>
-    public string ExpandText(string text) => PlaceholderPhraseRegex().Replace(text, phrase =>
-        _placeholders.ContainsKey(phrase.Groups["name"].Value)
-            ? RunbookSteps.FillPlaceholders(phrase.Value, name => _placeholders[name])
-            : Fallbacks[phrase.Value]);
+    /// <summary>Substitutes values into the lines of a block.</summary>
+    public IEnumerable<string> ExpandBlock(IReadOnlyList<string> lines)
+    {
+        // A procedure on a node can need root's certificate, or one of the old CA, which the reader has selected before.
+        var keepsCertificate = lines.Any(line => line.StartsWith("etcd_functions_match ", StringComparison.Ordinal));
+        return lines.SelectMany(line => ExpandCommand(line, keepsCertificate));
+    }
 
     /// <summary>Substitutes values into a command line. The result can have several lines, because credentials are added.</summary>
-    public IEnumerable<string> ExpandCommand(string line)
-    {
-        if (!line.StartsWith("export ", StringComparison.Ordinal))
-        {
-            return [AdaptToSocket(PrepareCommand(FillInSuccessor(line)))];
-        }
-
-        return IsEndpointsLine(line) ? [_memberList?.EndpointsLine ?? FillInExport(line), .. GetCredentialLines()] : [FillInExport(line)];
-    }
+    public IEnumerable<string> ExpandCommand(string line) => ExpandCommand(line, keepsCertificate: false);
 
     /// <summary>Returns the variable that the reader must set before pasting these commands, or null if there is none.</summary>
     public MemberListVariable? FindMemberList(IEnumerable<string> lines) => lines.Any(IsEndpointsLine) ? _memberList : null;
@@ -132,6 +104,18 @@ internal sealed partial class RunbookSubstitutions
         _ => "<host1>",
     });
 
+    private IEnumerable<string> ExpandCommand(string line, bool keepsCertificate)
+    {
+        if (!line.StartsWith("export ", StringComparison.Ordinal))
+        {
+            return [AdaptToSocket(PrepareCommand(FillInSuccessor(line)))];
+        }
+
+        return IsEndpointsLine(line)
+            ? [_memberList?.EndpointsLine ?? FillInExport(line), .. GetCredentialLines(keepsCertificate)]
+            : [FillInExport(line)];
+    }
+
     /// <summary>The ID goes into the command, because other blocks remove or promote the member that the variable names.</summary>
     private string FillInSuccessor(string line) => Context.Successor is { } id && Shell.Quote(id) is { } quoted
         ? line.Replace("move-leader \"${MEMBER_ID:?}\"", $"move-leader {quoted}", StringComparison.Ordinal)
@@ -148,14 +132,6 @@ internal sealed partial class RunbookSubstitutions
         // The trailing comment only explains what to fill in, so it is removed.
         return AssignmentRegex().Replace(CommandBlock.SplitComment(line).Command, match =>
             _variables.TryGetValue(match.Groups["name"].Value, out var value) ? $"{match.Groups["name"].Value}={value}" : match.Value);
-    }
-
-    private void SetPlaceholder(string placeholder, string? value)
-    {
-        if (value is not null)
-        {
-            _placeholders[placeholder] = value;
-        }
     }
 
     private void SetVariable(string variable, string? value)
@@ -196,7 +172,7 @@ internal sealed partial class RunbookSubstitutions
             : line;
     }
 
-    private IEnumerable<string> GetCredentialLines()
+    private IEnumerable<string> GetCredentialLines(bool keepsCertificate)
     {
         var files = TlsFiles.Select(file => (file.Variable, Path: Shell.Quote(file.Path))).Where(file => file.Path is not null).ToList();
         if (files.Count > 0)
@@ -205,7 +181,8 @@ internal sealed partial class RunbookSubstitutions
             var areReadable = string.Join(" && ", files.Select(file => $"[ -r {file.Path} ]"));
             var assignments = string.Join(' ', files.Select(file => $"{file.Variable}={file.Path}"));
             var comment = Context.HasForeignPaths ? "     # paths on the exporter's host" : "";
-            yield return $"if {areReadable}; then export {assignments}; fi{comment}";
+            var hasNone = keepsCertificate ? "[ -z \"$ETCDCTL_CERT\" ] && " : "";
+            yield return $"if {hasNone}{areReadable}; then export {assignments}; fi{comment}";
         }
 
         if (Context.InsecureSkipVerify && IsTls)
@@ -221,11 +198,6 @@ internal sealed partial class RunbookSubstitutions
 
     [GeneratedRegex(@"\b(?<name>[A-Z_]+)=(?<value>\S+)")]
     private static partial Regex AssignmentRegex();
-
-    [GeneratedRegex(
-        @"member \{member\} on node \{(?<name>node)\}|(?:(?:member (?=\{member)|node (?=\{node)|cluster (?=\{cluster)))?"
-        + @"\{(?<name>endpoint|member|node|cluster)\}")]
-    private static partial Regex PlaceholderPhraseRegex();
 
     /// <summary>Matches the example addresses and names that the reader must replace.</summary>
     [GeneratedRegex(@"\b(etcd\d\.invalid|node-1|m\d|prober)\b")]

@@ -1,5 +1,4 @@
 using System.Text;
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using Markdig.Extensions.Tables;
 using Markdig.Syntax;
@@ -45,7 +44,7 @@ internal sealed class RunbookTextFormatter
     {
         var context = _values.Context;
         _text.Append(_runbook.Name).Append('\n');
-        AppendText(context.Wrong ?? _runbook.Summary, "");
+        AppendText(_runbook.Summary, "");
         if (context.DescribeCluster() is { } cluster)
         {
             AppendText(cluster, "");
@@ -56,14 +55,14 @@ internal sealed class RunbookTextFormatter
             AppendText(headline, "");
         }
 
-        if (context is { Wrong: null, Notice: { } notice })
+        if (context.Notice is { } notice)
         {
             AppendText(notice, "");
         }
 
-        if (_runbook.GetFirstStep(_values) is { } step)
+        if (context.DoNow is { } step)
         {
-            _text.Append('\n').Append(RunbookSteps.SectionTitle).Append('\n');
+            _text.Append('\n').Append(Runbook.StepTitle).Append('\n');
             AppendText(step, "  ", context.DoNowCommand);
             if (context.DoNowSection is { } section && section.FindHeading() is { } heading
                 && !step.Contains($"\"{heading}\"", StringComparison.Ordinal))
@@ -106,7 +105,7 @@ internal sealed class RunbookTextFormatter
 
                 // The shell recognizes the end of a here-document only at the start of a line.
                 var indent = lines.Any(CommandBlock.StartsHereDocument) ? "" : "    ";
-                _text.AppendJoin("", lines.SelectMany(_values.ExpandCommand).Select(line => $"{indent}{line}\n"));
+                _text.AppendJoin("", _values.ExpandBlock(lines).Select(line => $"{indent}{line}\n"));
                 break;
             case Table table:
                 AppendTable([.. table.GetRows().Select(row => row.ConvertAll(FormatInline))]);
@@ -165,7 +164,7 @@ internal sealed class RunbookTextFormatter
         CodeInline code => $"`{_values.ExpandInlineCode(code.Content).Replace(' ', NonBreakingSpace)}`",
         LinkInline link => link.IsExternal() ? $"{link.GetText()} ({link.Url})" : FormatLink(link),
         ContainerInline container => string.Concat(container.Select(FormatInline)),
-        _ => _values.ExpandText(inline.GetText()),
+        _ => inline.GetText(),
     };
 
     /// <summary>Adds the page and heading of a link's target, unless the text of the link already names them.</summary>

@@ -105,43 +105,34 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             return new RunbookContext { Choices = [.. reports.Select(r => r.Name)], Notice = notice };
         }
 
-        var finding = FindActiveFinding(report.Diagnosis, name, endpoint);
-        var step = finding is null ? FindAlertStep(report.Diagnosis, name, endpoint) : report.Diagnosis.GetStep(finding);
         var configuration = exporter.FindClusterContext(report.Name)?.Configuration;
         var address = getAddress(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
         var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
 
         // Port forwarding gives every exporter the same URL, and the sidecars of different clusters have the same endpoints.
         var installation = $"{EndpointMetrics.MachineName} {string.Join(',', configuration?.Endpoints ?? [])}";
-        return RunbookContext.FromDiagnosis(report.Diagnosis, configuration, endpoint ?? finding?.Endpoint, url) with
+        var affected = endpoint ?? FindAffectedEndpoint(report.Diagnosis, name);
+        return RunbookContext.FromDiagnosis(report.Diagnosis, configuration, affected, url) with
         {
             Fingerprint = MemberListVariable.Hash(installation),
             Headline = FormatHeadline(report),
-            Wrong = finding?.Text,
-            DoNow = step?.Text,
-            DoNowCommand = step?.Command,
-            DoNowSection = step is null ? null : RunbookSection.ForStep(step),
         };
     }
 
     /// <summary>Returns the status page's headline with its time, because a runbook does not refresh while the reader follows it.</summary>
     private static string FormatHeadline(ClusterReport report)
     {
-        var problem = StatusWording.GetProblem(report) ?? "No problems found.";
+        // An alert on etcd's own metrics can report a fault that no probe sees.
+        var problem = StatusWording.GetProblem(report) ?? "The probes show no problem.";
         return $"Diagnosis at {report.State.Probes.TakenAtUtc.UtcDateTime:HH:mm:ss} UTC: {problem}";
     }
 
-    private static FirstStep? FindAlertStep(Diagnosis diagnosis, string name, string? endpoint) =>
-        Runbook.Find(name)?.Alert is { } alert ? ExplainedAlerts.FindStep(diagnosis, alert, endpoint ?? "") : null;
-
-    /// <summary>
-    /// Returns the active finding for an alert, filtered by endpoint if one is given. Returns null unless exactly one matches.
-    /// </summary>
-    private static Finding? FindActiveFinding(Diagnosis diagnosis, string name, string? endpoint)
+    /// <summary>Returns the endpoint to fill in if the link names none: the only one with a finding for this runbook, or null.</summary>
+    private static string? FindAffectedEndpoint(Diagnosis diagnosis, string name)
     {
         // A stalled disk has an alert of its own, but its finding is that of a write stall.
         var found = diagnosis.Findings.Where(f => f.Runbook == name || (name, f.Runbook) is ("EtcdDiskStalled", "EtcdEndpointWriteStalled"))
-            .Where(f => diagnosis.GetStep(f) is not null && (endpoint is null || f.Endpoint == endpoint)).ToList();
-        return found.Count == 1 ? found[0] : null;
+            .Where(f => diagnosis.GetStep(f) is not null).ToList();
+        return found is [var only] ? only.Endpoint : null;
     }
 }

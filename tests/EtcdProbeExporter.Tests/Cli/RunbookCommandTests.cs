@@ -13,27 +13,15 @@ public sealed class RunbookCommandTests
     [Theory]
     [InlineData("runbook EtcdDiskStalled")]
     [InlineData("runbook etcddiskstalled")]
-    public async Task Runbook_prints_the_action_before_the_explanation(string line)
+    public async Task Runbook_without_an_exporter_has_its_sections_and_no_first_step(string line)
     {
         var cli = await CliRun.RunAsync(line);
 
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
-        cli.Output.Should().StartWith("EtcdDiskStalled\netcd member disk is stalled.\n\nDo now\n  ")
-            .And.Contain("Check the disk and the kernel log on the member's node")
-            .And.MatchRegex("(?s)\nDo now\n.*\nMeaning\n.*\nImpact\n.*\nDiagnosis\n.*\nMitigation\n");
+        cli.Output.Should().StartWith("EtcdDiskStalled\netcd member disk is stalled.\n\nMeaning\n")
+            .And.MatchRegex("(?s)\nImpact\n.*\nDiagnosis\n.*\nMitigation\n");
     }
-
-    [Theory]
-    [InlineData("EtcdWalFsyncSlow --endpoint 10.1.0.2:2379", "Do now\n  If member 10.1.0.2:2379 is the leader")]
-    [InlineData("EtcdEndpointDown", "Do now\n  Run etcd-probe-exporter check or open the status page.")]
-    public async Task Default_step_is_printed_only_if_it_applies_to_every_cause(string arguments, string expected) =>
-        (await CliRun.RunAsync("runbook " + arguments)).Output.Should().Contain(expected);
-
-    [Fact]
-    public void First_step_without_a_live_diagnosis_never_stops_a_member() => Runbook.All.Where(runbook => runbook.Alert is not null)
-        .Should().AllSatisfy(runbook => runbook.GetFirstStep(new RunbookSubstitutions(new RunbookContext())).Should()
-            .NotMatchRegex(@"(?i)(?<!not |never )\b(stop|restart) (the |this )?(affected )?member"));
 
     [Fact]
     public async Task Shared_procedure_is_printed_without_a_first_step() =>

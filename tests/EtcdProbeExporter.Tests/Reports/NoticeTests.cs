@@ -5,7 +5,6 @@ using EtcdProbeExporter.Probing.Quota;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Json;
 using EtcdProbeExporter.Reports.Text;
-using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.StatusPage;
 using EtcdProbeExporter.Tests.Incidents;
 using static EtcdProbeExporter.Tests.Reports.TestMetrics;
@@ -72,13 +71,6 @@ public sealed class NoticeTests
         ((string?)cluster["endpoints"]![0]!["state"]).Should().Be("healthy");
         cluster["findings"]!.AsArray().Select(finding => (bool)finding!["alerts_if_lasting"]!).Should().Equal(false, true);
     }
-
-    [Theory]
-    [InlineData(null)]
-    [InlineData("m2:2379")]
-    public void Runbook_quotes_the_note(string? endpoint) =>
-        RunbookContext.FromDiagnosis(WithNotice(Cluster()), null, endpoint, null).Notice.Should()
-            .Mention("the disks are slow");
 
     [Fact]
     public void Timeline_does_not_call_a_degraded_endpoint_healthy_again() =>

@@ -84,13 +84,6 @@ public sealed class RunbookRenderingTests
         """);
 
     [Fact]
-    public void First_step_links_to_the_shared_procedure_that_it_names() => RunbookPage.Render(
-        Runbook.Parse("EtcdEndpointDown", ""),
-        new RunbookSubstitutions(new RunbookContext { DoNow = "Restore connectivity, or see the runbook MemberWillNotStart." }),
-        "")
-        .Should().Contain("<a href=\"MemberWillNotStart\">").And.NotContainAny("Platforms", "href=\"Restore");
-
-    [Fact]
     public void Only_a_page_that_runs_the_exporter_says_how_to_get_the_command_on_a_node()
     {
         const string Pointer = "\"Run the exporter's commands\"";
@@ -138,7 +131,7 @@ public sealed class RunbookRenderingTests
         var markdown = RunbookMarkdownFormatter.Format(ShippedFiles.FindRunbook(runbook.Name)!, values, "?cluster=prod");
 
         MarkdownParser.Parse(markdown).Descendants<CodeBlock>().SelectMany(block => block.GetCommands()).Should()
-            .Equal(runbook.Blocks.Descendants<CodeBlock>().SelectMany(block => block.GetCommands()).SelectMany(values.ExpandCommand));
+            .Equal(runbook.Blocks.Descendants<CodeBlock>().SelectMany(block => values.ExpandBlock(block.GetCommands())));
     });
 
     [Fact]
@@ -162,21 +155,21 @@ public sealed class RunbookRenderingTests
     }
 
     [Fact]
-    public void Member_name_is_not_interpreted_as_markup_or_as_a_placeholder()
+    public void Member_name_is_not_interpreted_as_markup()
     {
         const string Name = "**a** `$NODE` [b](https://b/) {cluster} <i>";
-        var context = CreateContext(Name) with { Wrong = Name, DoNow = Name };
-        var runbook = Runbook.Parse("EtcdDiskStalled", "{member}");
+        var context = new RunbookContext { Cluster = "a", Headline = Name, DoNow = Name, DoNowSection = new("Restore", "1-stop") };
+        var runbook = Runbook.Parse("EtcdDiskStalled", "");
 
-        Regex.Count(RunbookTextFormatter.Format(runbook, new RunbookSubstitutions(context), 100), Regex.Escape(Name)).Should().Be(3);
+        Regex.Count(RunbookTextFormatter.Format(runbook, new RunbookSubstitutions(context), 100), Regex.Escape(Name)).Should().Be(2);
         var page = RunbookPage.Render(runbook, new RunbookSubstitutions(context), "");
         page.Should().NotContain("<i>");
-        Regex.Count(WebUtility.HtmlDecode(page), Regex.Escape(Name)).Should().Be(3);
+        Regex.Count(WebUtility.HtmlDecode(page), Regex.Escape(Name)).Should().Be(2);
     }
 
     [Fact]
     public void Control_characters_in_a_member_name_do_not_reach_the_terminal() =>
-        FormatText("{member}", CreateContext("a\nb\u001b[2J")).Should().EndWith("  a\ufffdb\ufffd[2J\n");
+        FormatText("", new RunbookContext { Headline = "a\nb\u001b[2J" }).Should().EndWith("\na\ufffdb\ufffd[2J\n");
 
     private static RunbookContext CreateContext(string member) => new()
     {

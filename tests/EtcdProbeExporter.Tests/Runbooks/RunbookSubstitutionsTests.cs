@@ -70,12 +70,10 @@ public sealed class RunbookSubstitutionsTests
         EmptySubstitutions.ExpandCommand(line).Should().Equal(expected);
 
     [Fact]
-    public void Placeholders_are_replaced_with_values_or_fallback_phrases()
-    {
-        Substitutions.ExpandText("Stop {member} on {node} of {cluster}, {where}").Should().Be("Stop m1 on m1 of prod, {where}");
-        EmptySubstitutions.ExpandText("Stop member {member} on node {node}: {node} is unhealthy").Should()
-            .Be("Stop the affected member: the member's node is unhealthy");
-    }
+    public void Procedure_on_a_node_keeps_the_certificate_of_the_shell() =>
+        new RunbookSubstitutions(Context with { Endpoints = ["https://m1:2379"] })
+            .ExpandBlock([ExportEndpointsLine, "etcd_functions_match 2 || . etcd-functions.sh"]).Should()
+            .ContainMatch("if [ -z \"$ETCDCTL_CERT\" ] && * export ETCDCTL_CACERT=*");
 
     [Fact]
     public void Context_lists_the_members_with_the_leader_last() => Context.Order.Should().Equal(
@@ -178,7 +176,7 @@ public sealed class RunbookSubstitutionsTests
     {
         RunbookContext[] contexts =
         [
-            new() { Cluster = "default", One = "a:2379" }, new() { Cluster = "default", One = "b:2379" },
+            new() { Cluster = "default", Seed = "a:2379" }, new() { Cluster = "default", Seed = "b:2379" },
             new() { Cluster = "default", Exporter = "http://a:10379" }, new() { Cluster = "default", Exporter = "http://b:10379" },
         ];
 
@@ -214,16 +212,6 @@ public sealed class RunbookSubstitutionsTests
         substitutions.ExpandCommand("curl -s \"$METRICS\" | grep x").Should().Equal(
             "curl -s --cacert \"$ETCDCTL_CACERT\" --cert \"$ETCDCTL_CERT\" --key \"$ETCDCTL_KEY\" \"$METRICS\" | grep x");
         Substitutions.ExpandCommand("curl -s \"$METRICS\" | grep x").Should().Equal("curl -s \"$METRICS\" | grep x");
-    }
-
-    [Fact]
-    public void Notice_is_set_only_when_the_exporter_reports_no_problem()
-    {
-        Substitutions.Context.Notice.Should().BeNull();
-        RunbookContext.FromDiagnosis(Diagnosis.Diagnose(TestClusters.Healthy()), null, "m1:2379", null).Notice.Should()
-            .Be("The exporter currently reports no problems with m1:2379. Confirm that the alert is still firing before you act.");
-        RunbookContext.FromDiagnosis(Diagnosis.Diagnose(TestClusters.Healthy()), null, null, null).Notice.Should()
-            .Contain(" with cluster prod. ");
     }
 
     [Theory]

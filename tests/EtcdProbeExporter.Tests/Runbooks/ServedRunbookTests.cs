@@ -63,8 +63,30 @@ public sealed class ServedRunbookTests
     public async Task Page_has_the_diagnosis_whichever_alert_and_endpoint_it_is_for(string name, string type)
     {
         (await GetAsync(DeadMember, name, "m1:2379", type)).Should().MatchRegex(@"Diagnosis at 03:\d\d:\d\d UTC: [^<]*m3[^<]* is down");
-        (await GetAsync(TestClusters.Healthy(), name, "m1:2379", type)).Should().Contain(" UTC: No problems found.");
+        (await GetAsync(TestClusters.Healthy(), name, "m1:2379", type)).Should()
+            .Contain(" UTC: The probes show no problem.").And.NotContainAny("Do now", "still firing");
     }
+
+    [Theory]
+    [InlineData("EtcdNoLeader")]
+    [InlineData("EtcdCertificateExpiring")]
+    [InlineData("Platforms")]
+    public async Task Every_page_for_the_survivor_of_a_lost_quorum_has_the_first_step_of_the_cluster(string name)
+    {
+        var step = TestClusters.CreateReport(LostQuorum).Diagnosis.FirstStep!;
+
+        (await GetAsync(LostQuorum, name, "m1:2379", "text/html")).Should().Contain($"<h2>Do now</h2>\n<p>{step.Text}</p>")
+            .And.Contain($"endpoint={Uri.EscapeDataString(step.Endpoint!)}#start-a-member");
+    }
+
+    /// <summary>After a split brain, the reader takes a snapshot of each member with this block.</summary>
+    [Fact]
+    public async Task Member_of_a_snapshot_is_not_filled_in() =>
+        (await GetAsync(TestClusters.Healthy(), "EtcdBackupOld", "m1:2379", "text/plain")).Should().Contain("export ONE=MEMBER_URL");
+
+    [Fact]
+    public async Task Runbook_of_an_alert_without_an_endpoint_leaves_nothing_to_fill_in() =>
+        (await GetAsync(TestClusters.Healthy(), "EtcdClientRequestsFailing", "", "text/plain")).Should().NotContain("# export");
 
     private static async Task AssertMemberToReplaceAsync(ClusterState state, string endpoint, string expected)
     {

@@ -159,7 +159,6 @@ public sealed class RoutesTests : IAsyncDisposable
     [Theory]
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1:2379", "blocks the WAL of member m1")]
     [InlineData("/runbooks/EtcdEndpointWriteStalled", "blocks the WAL of member m1")]
-    [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=unknown", "The first step depends on the cause")]
     [InlineData("/runbooks/EtcdDiskStalled?cluster=prod", "href=\"Platforms?cluster=prod#stop-a-member\"")]
     [InlineData("/runbooks/Platforms?cluster=prod", " id=\"stop-and-start-a-member\">")]
     [InlineData("/runbooks/", "<a href=\"Platforms?cluster=prod\">")]
@@ -194,7 +193,7 @@ public sealed class RoutesTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("/runbooks/EtcdEndpointWriteStalled", "href=\"Platforms?cluster=prod#move-the-clients\">Platforms: Move")]
+    [InlineData("/runbooks/EtcdEndpointWriteStalled", "href=\"Platforms?cluster=prod&amp;endpoint=m1%3A2379#move-the-clients\">")]
     [InlineData("/runbooks/Restore", "Cluster <strong>prod</strong>")]
     [InlineData("/runbooks/", "Cluster <strong>prod</strong>")]
     [InlineData("/runbooks/Restore?endpoint=m2:2379", "href=\"./?cluster=prod&amp;endpoint=m2%3A2379\"")]

@@ -46,7 +46,6 @@ public sealed class StepOutputTests
     public async Task No_step_in_any_output_orders_a_change_to_a_member_or_to_data()
     {
         List<string> steps = [.. Templates.Select(SectionReference.Expand), .. Alerts.Select(GetOwnStep)];
-        steps.AddRange(Runbook.All.Select(page => page.GetFirstStep(new RunbookSubstitutions(new RunbookContext()))).OfType<string>());
         foreach (var cause in CauseDefinitionTests.Definitions)
         {
             var report = Diagnose(cause);
