@@ -112,6 +112,12 @@ etcd_check_process() {
   fail "etcd is not using $data, or that path is not absolute"
 }
 
+# Fails if neither kubeadm nor systemd runs etcd on this node.
+etcd_check_installed() {
+  etcd_is_pod || systemctl cat "$UNIT" >/dev/null ||
+    fail "found no manifest and no unit named $UNIT; set UNIT to etcd's unit. k3s and RKE2 have their own steps in each runbook"
+}
+
 # etcd_find [files]: reads and prints the settings of the running member. With "files", or if it is down, reads those of its next start.
 etcd_find() {
   local running_peer
@@ -119,8 +125,7 @@ etcd_find() {
   etcd_need pgrep || return
   pid=$(pgrep -xd, etcd || true)
   [[ $pid != *,* ]] || fail "several etcd processes are running" || return
-  etcd_is_pod || systemctl cat "$UNIT" >/dev/null ||
-    fail "found no manifest and no unit named $UNIT; set UNIT to etcd's unit. k3s and RKE2 have their own steps in each runbook" || return
+  etcd_check_installed || return
   etcd_read_settings "$pid"
   running_peer=$peer
   [ -z "$pid" ] || etcd_check_process || return
@@ -129,7 +134,7 @@ etcd_find() {
   [[ $data == /?* && $wal == /?* && $name$peer$data$wal != *[\$,]* ]] || fail "need absolute paths and one peer URL" || return
   [ "$pid" ] || return 0
   [ "$running_peer" = "$peer" ] || fail "the running etcd has the peer URL $running_peer. If installing the package started it," \
-    "run etcd_stop, then load the functions and connect again" || return
+    "run etcd_stop, and paste again" || return
   etcd_check_process
 }
 
@@ -253,7 +258,10 @@ etcd_preflight() {
   [[ -f $file || -f ${BASH_SOURCE[0]} ]] || echo "NOTE: $file is missing, so each new shell needs the pasted functions"
   etcd_check_tools || result=1
   { etcd_find && etcd_check_node; } || result=1
-  [ -z "$(etcd_flag peer-cert-file)" ] || command -v openssl >/dev/null || echo "NOTE: openssl is missing, and a restart needs it"
+  if [ "$(etcd_flag peer-cert-file)" ] && ! command -v openssl >/dev/null; then
+    echo "NOTE: openssl is missing. A restart or a replacement needs it, and a restore does not"
+    return $result
+  fi
   [ $result = 0 ] && echo "OK: this node is prepared"
 }
 
@@ -276,16 +284,26 @@ etcd_serves() {
   return 1
 }
 
+# Fails with the line that logs in.
+etcd_request_login() { fail "log in, and paste again: read -rsp 'Password: ' password && export ETCDCTL_USER=root:\$password"; }
+
+# Fails if etcd rejects the shell's user, because every member would then look unhealthy (api/v3rpc/rpctypes/error.go).
+etcd_check_login() {
+  local rejection='etcdserver: (user name is empty|authentication failed|permission denied)'
+  [[ ! $(etcdctl get health --consistency=s 2>&1) =~ $rejection ]] || etcd_request_login
+}
+
 # etcd_list_members URLS: sets members to the member list. Fails if those of the URLs that respond disagree, as in a split brain.
 etcd_list_members() {
   local url list
   members=
   etcd_unmanaged || return
   etcd_need etcdctl || return
+  etcd_check_login || return
   for url in ${1//,/ }; do
     list=$(ETCDCTL_ENDPOINTS=$url etcdctl member list 2>/dev/null) || continue
     [[ -z $members || $list == "$members" ]] ||
-      fail "the endpoints have different member lists; see the runbook EtcdSplitBrain, and list only the members that you keep" || return
+      fail "the endpoints have different member lists; see the runbook EtcdSplitBrain" || return
     members=$list
   done
   [ "$members" ] || members=$(etcdctl member list) ||
@@ -351,6 +369,9 @@ exporter_check_data() {
   "$binary" check-data --key-prefix "${KEY_PREFIX:-/etcd-probe/}" "$@"
 }
 
+# exporter_reason ARGUMENT...: prints the field "reason" of check-data's result, or nothing if an error leaves it without a result.
+exporter_reason() { exporter_check_data "$@" -o json 2>/dev/null | grep -oP '"reason": "\K\w+'; }
+
 # etcd_inspect FILE: describes a snapshot, or a stopped member's database. Fails if it is damaged or has no application keys.
 etcd_inspect() { exporter_check_data "$1" || fail "$1 cannot be used"; }
 
@@ -364,30 +385,34 @@ etcd_use_certificate() {
 }
 
 # etcd_compare_data [FLAG...]: compares this member's data with the running members, and returns check-data's exit code.
-# A shell without a certificate uses the member's. If the others reject that, their peer ports still accept the peer certificate.
+# A shell without a certificate uses the member's.
 etcd_compare_data() (
   exporter_path >/dev/null || return 2
   etcd_is_path "$data" && etcd_is_path "$wal" || fail "cannot locate etcd's data, because its settings have no absolute path" || return 2
   [ "${ETCDCTL_CERT:-}" ] || etcd_use_certificate "" || true
-  flags=("$data" --wal-dir "$wal" "$@")
+  flags=("$data" --wal-dir "$wal")
   [[ $peer == *\$* ]] || flags+=(--peer-url "${peer%%,*}")
-  result=0
-  output=$(exporter_check_data "${flags[@]}") || result=$?
-  # A member that started without a quorum responds only on its peer port, which can have another CA.
-  if [[ $result = 2 || $output == *"no other member responds"*": TLS: "* ]] && etcd_use_certificate peer-; then
-    echo "Trying again with the peer certificate" >&2
-    exporter_check_data "${flags[@]}"
-    return
+  # If the client ports reject the certificate or do not respond, only the peer ports are left. They can have another CA.
+  if [ -f "$(etcd_flag peer-cert-file)" ]; then
+    case $(exporter_reason "${flags[@]}") in "" | no_response) etcd_use_certificate peer- ;; esac
   fi
-  [ -z "$output" ] || echo "$output"
+  result=0
+  exporter_check_data "${flags[@]}" "$@" || result=$?
+  if [[ $result = 2 && $(exporter_reason "${flags[@]}") == login ]]; then etcd_request_login || true; fi
   return $result
 )
+
+# Fails if a member without a WAL has the state "new". It would start a separate cluster, or join a restored one without its keys.
+etcd_check_joins() {
+  compgen -G "$wal/*.wal" >/dev/null || [ "$(etcd_flag initial-cluster-state)" = existing ] ||
+    fail "$name has no data, so it needs initial-cluster-state=existing and every member in initial-cluster"
+}
 
 # Fails if the member's data must not join the running members.
 etcd_check_data() (
   etcd_read_settings ""
   [ "${SKIP_DATA_CHECK:-}" != "$name" ] || return 0
-  { etcd_down || etcd_find files >/dev/null; } && etcd_compare_data ||
+  { etcd_down || etcd_find files >/dev/null; } && etcd_compare_data && etcd_check_joins ||
     fail "$name was not started, for the reason above. To keep it stopped after a reboot, run etcd_stop." \
       "To start it without this check, which can lose data, set SKIP_DATA_CHECK=$(printf %q "$name") and paste again"
 )
@@ -397,7 +422,7 @@ etcd_check_replaceable() {
   [[ -e $data/member || -e $wal ]] || return 0
   [ "${DISCARD_MEMBER:-}" != "$name" ] || return 0
   [[ $(etcd_compare_data -o json 2>/dev/null) != *'"safe_to_replace": true'* ]] || return 0
-  etcd_compare_data --summary || true
+  etcd_compare_data --summary | sed '1,/^$/d' || true # The lines above the table are about a start.
   fail "$name may hold data that the running cluster lacks; see the runbook EtcdDataRolledBack." \
     "To give up this data, or to repeat an interrupted replacement, set DISCARD_MEMBER=$name and paste again"
 }
@@ -488,6 +513,7 @@ etcd_launch() {
 # Checks the member's settings and data, and starts it with the settings in its files.
 etcd_start() {
   etcd_unmanaged || return
+  etcd_check_installed || return
   etcd_is_pod || systemctl daemon-reload || return # The checks must see an edited unit.
   etcd_check_not_forced || return
   etcd_check_data || return

@@ -43,6 +43,9 @@ public sealed class RunbookCommandTests
         var clustersFile = Path.Combine(shell.WorkingDirectory, "slow-disk.yml");
         await File.WriteAllTextAsync(clustersFile, $"clusters: [{{ endpoints: '{etcd.Endpoints}', rules: {{profile: slow-disk}} }}]");
 
+        var exporterFile = Path.Combine(shell.WorkingDirectory, "clusters.yml");
+        await File.WriteAllTextAsync(exporterFile, $"clusters: [{{ endpoints: '{etcd.Endpoints}' }}]");
+
         await using var values = ConfigurationFile.CreateHighThresholds();
         var problems = new ConcurrentQueue<string>();
         var commands = RunbookSnippet.All.ToLookup(command => command.Text.Contains("MEMBER_ID", StringComparison.Ordinal));
@@ -82,7 +85,7 @@ public sealed class RunbookCommandTests
                 ("127.0.0.1:10379", $"127.0.0.1:{exporter.Port}"), ("127.0.0.1:9090", $"127.0.0.1:{prometheus.Port}"),
                 ("127.0.0.1:9093", $"127.0.0.1:{alertmanager.Port}"), ("/var/log/pods", shell.WorkingDirectory),
                 (":2379 )", $":{etcd.Members[0].ClientPort} )"), (":2380 ", $":{etcd.Members[0].PeerPort} "),
-                ("/var/log/kubernetes/audit", shell.WorkingDirectory),
+                ("/var/log/kubernetes/audit", shell.WorkingDirectory), ("/etc/etcd-probe-exporter/clusters.yml", exporterFile),
                 ("--config.file FILE --output DIR", $"--config.file {clustersFile} --output {shell.WorkingDirectory}/slow-disk"),
 
                 // Other tests' members run on this host too, and may exit at any time.
@@ -90,7 +93,7 @@ public sealed class RunbookCommandTests
             ];
 
             // With the default thresholds, a busy machine could make check exit with 1.
-            var isHealthCheck = Regex.IsMatch(command.Text, @"etcd-probe-exporter check( --probe\S+)?$");
+            var isHealthCheck = Regex.IsMatch(command.Text, @"etcd-probe-exporter check( --config.*)?$");
             var thresholds = isHealthCheck ? $" --rules.values {values.Path}" : "";
             var script = examples.Aggregate(
                 command.Setup + EtcdctlBlock.EndWatch(command.Text) + thresholds,

@@ -84,7 +84,7 @@ public sealed class RunbookConnectionTests
         await PasteAsync($"echo second >{StatefulSetSetup.State}/uid", TestWrite).StopsAsync("STOP: kubectl now reaches another");
 
         var nodeProcedures = Pages.SelectMany(ReadBlocks).Where(NeedsNode)
-            .Except([PastedFunctions, Connect, InspectSnapshot, CompareOldData]);
+            .Except([PastedFunctions, Connect, InspectChosenSnapshot, CompareOldData]);
         nodeProcedures.Should().Contain([Restart, Replace, Restore, RenewCertificates]);
         foreach (var block in nodeProcedures.Concat(["etcd_stop", "etcd_start", "etcd_check_others"]))
         {

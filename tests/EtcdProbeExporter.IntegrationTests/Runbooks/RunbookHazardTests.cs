@@ -50,7 +50,7 @@ public sealed class RunbookHazardTests
 
     [NodeFact]
     [Trait("Run", "each-release")]
-    public async Task Member_is_defragmented_only_if_its_volume_has_room_for_the_copy()
+    public async Task Snapshot_and_defragmentation_stop_unless_the_volume_has_room_for_the_copy()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.ConfigFile]);
         var node = cluster.Nodes[0];
@@ -61,6 +61,10 @@ public sealed class RunbookHazardTests
             """);
 
         (await cluster.PasteAsync(node, DefragmentNode).StopsAsync("bytes free, and the copy needs")).Should().NotContain("Finished");
+        foreach (var block in new[] { SaveDatabase, Compact })
+        {
+            await cluster.PasteAsync(node, "COPY_DIR=/srv/data", block).StopsAsync("STOP: the snapshot needs");
+        }
 
         await node.RunAsync("mount -o remount,size=1g /srv/data");
         (await cluster.PasteAsync(node, DefragmentNode).SucceedsAsync()).Should().Contain("Finished defragmenting", Exactly.Once());
@@ -123,7 +127,7 @@ public sealed class RunbookHazardTests
 
     /// <summary>The older file is today's, without the version, and with an <c>etcd_start</c> that checks nothing.</summary>
     [NodeFact]
-    public async Task Block_stops_before_its_first_change_if_the_node_has_older_functions()
+    public async Task Block_stops_before_its_first_change_if_the_node_has_older_functions_or_none()
     {
         const string File = "/usr/share/etcd-probe-exporter/etcd-functions.sh";
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
@@ -141,6 +145,8 @@ public sealed class RunbookHazardTests
         }
 
         await cluster.PasteAsync(node, PastedFunctions, Functions, Restart).StopsAsync("outdated; copy the file again");
+        await node.RunAsync("mount -t tmpfs tmpfs /usr/share/etcd-probe-exporter");
+        (await node.PasteAsync(Restart).StopsAsync("STOP: etcd-functions.sh is missing")).Trim().Split('\n').Should().ContainSingle();
         (await node.IsEtcdRunningAsync()).Should().BeFalse();
         (await node.RunAsync("ls /etc/systemd/system /var/tmp")).Should().NotContain("etcd.service.d").And.NotContain("etcd-m1");
     }

@@ -72,6 +72,11 @@ public sealed class RunbookMemberTests
         await node.RunAsync(Wipe);
         await node.ConfigureAsync(("initial-cluster", string.Join(',', cluster.Nodes.Select(n => $"{n.Name}={n.PeerUrl}"))));
         await leader.WaitUntilAsync($"etcdctl member add {node.Name} --peer-urls {node.PeerUrl}");
+        await cluster.WaitUntilServingAsync(others);
+        await node.ConfigureAsync(("initial-cluster-state", "existing"));
+        await cluster.PasteAsync(node, "etcd_check_data").SucceedsAsync();
+        await node.ConfigureAsync(("initial-cluster-state", "new"));
+        await node.PasteAsync(Start).StopsAsync("has no data, so it needs initial-cluster-state=existing");
         await StartAndExpectAsync(node, "was removed", "was added again");
 
         // The failed start left a database that has never joined a cluster, so giving it up needs no confirmation.

@@ -146,12 +146,17 @@ public sealed class RunbookNodeTests
     {
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.UnderTest);
         var node = cluster.Nodes[0];
-        string[] blocks = [Connect, ExporterFunction, "etcd-probe-exporter check", "etcd-probe-exporter runbook EtcdNoLeader"];
+        string[] blocks =
+        [
+            Connect, ExporterFunction, "etcd-probe-exporter check --config.file /etc/on-the-host.yml", "etcd-probe-exporter check",
+            "etcd-probe-exporter runbook EtcdNoLeader",
+        ];
         await cluster.PasteAsync(node, blocks).StopsAsync("STOP: the exporter is not running on this node");
 
         await node.StartContainerAsync("etcd-probe-exporter");
 
         (await cluster.PasteAsync(node, blocks).SucceedsAsync()).Should().EndWith("""
+            exec: /app/etcd-probe-exporter check --config.file /config/clusters.yml --endpoints 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
             exec: /app/etcd-probe-exporter check --config.file /config/clusters.yml --endpoints 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
             exec: /app/etcd-probe-exporter runbook EtcdNoLeader
 

@@ -26,8 +26,9 @@ public sealed class RunbookOpenShiftTests
     private static string[] HarmlessBlocks =>
     [
         Connect, LogIn, NameMember, NamePod, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
-        NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction, InspectSnapshot, ShowRevisions, CompareOldData,
+        NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction, ChooseSnapshot, ShowRevisions, CompareOldData,
         CheckApiServer, ShowWriters, CheckBeforeStart, SelectCluster, ShowSizesInUse, ShowPageFaults, ShowClusterIds,
+        InspectChosenSnapshot, NameOldData, NameOldDataAndSnapshot,
     ];
 
     [NodeFact]

@@ -19,7 +19,7 @@ internal static class RunbookProcedures
 
     public static string Preflight => Find("Platforms", "etcd_preflight");
 
-    public static string Connect => Find("Platforms", "ETCDCTL_CACERT=");
+    public static string Connect => Find("Platforms", "unset ");
 
     public static string LogIn => Find("Platforms", "read -rsp");
 
@@ -102,13 +102,17 @@ internal static class RunbookProcedures
 
     public static string ShowStatus => Find("EtcdQuorumLost", "endpoint status");
 
-    public static string PrepareRestore => Find("Restore", "KEY_PREFIX");
+    public static string PrepareRestore => ReadBlocks("Restore").First();
 
     public static string StopForRestore => Find("Restore", "etcd_stop");
 
     public static string CopyDatabase => Find("Restore", "etcd_copy_database");
 
-    public static string InspectSnapshot => Find("Restore", "etcd_inspect");
+    public static string ChooseSnapshot => Find("Restore", "export SNAPSHOT");
+
+    public static string InspectChosenSnapshot => Find("Restore", "etcd_inspect");
+
+    public static string InspectSnapshot => $"{ChooseSnapshot}\n{InspectChosenSnapshot}";
 
     public static string RestoreVariables => Find("Restore", "export INITIAL_CLUSTER");
 
@@ -121,6 +125,10 @@ internal static class RunbookProcedures
     public static string TestWrite => Find("Restore", "the cluster accepts writes");
 
     public static string ShowRevisions => Find("EtcdDataRolledBack", "endpoint status");
+
+    public static string NameOldData => ReadBlocks("EtcdDataRolledBack").First(block => block.Contains("export OLD_DATA"));
+
+    public static string NameOldDataAndSnapshot => Find("EtcdDataRolledBack", "export SNAPSHOT");
 
     public static string PutBack => Find("EtcdDataRolledBack", "etcd_put_back");
 
@@ -165,7 +173,10 @@ internal static class RunbookProcedures
             .Split('`').Where((_, i) => i % 2 == 1),
     ];
 
-    /// <summary>Opens a shell on a node or the workstation, connects to the cluster and pastes the blocks.</summary>
+    /// <summary>
+    /// Opens a shell on a node or the workstation, connects to the cluster and pastes the blocks. A block for a node keeps the shell's
+    /// endpoints, as on a page that does not know the cluster.
+    /// </summary>
     public static Task<PasteResult> PasteAsync(this NodeCluster cluster, SimulatedNode node, params string[] blocks)
     {
         List<string> connect = node == cluster.Workstation ? [WrapEtcdctl, ConnectToStatefulSet] : [Functions, Connect];
@@ -183,7 +194,8 @@ internal static class RunbookProcedures
             connect.Add($"{{ {LogIn}; }} <<<{password}");
         }
 
-        return node.PasteAsync(string.Join('\n', [.. connect, .. blocks]));
+        var unfilled = blocks.Select(block => NeedsNode(block) ? Regex.Replace(block, "^export ETCDCTL_ENDPOINTS=.*\n", "") : block);
+        return node.PasteAsync(string.Join('\n', [.. connect, .. unfilled]));
     }
 
     /// <summary>Asserts that the last block succeeded and that no block stopped. Returns the output.</summary>

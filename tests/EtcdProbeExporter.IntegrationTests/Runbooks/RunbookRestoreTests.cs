@@ -84,7 +84,6 @@ public sealed class RunbookRestoreTests
 
         await cluster.PasteAsync(node, OnlyMember, Restore).StopsAsync("STOP: SNAPSHOT is not a file");
         await cluster.PasteAsync(node, InspectSnapshot, RestoreVariables, Restore).StopsAsync("STOP: INITIAL_CLUSTER lacks m1=");
-        await node.PasteAsync(string.Join('\n', RestoreVariables, OnlyMember, Restore)).StopsAsync("etcd_restore: command not found");
         (await node.IsEtcdRunningAsync()).Should().BeFalse();
         (await node.RunAsync("cd /var/tmp; sha256sum --quiet -c sums; ls /var/lib/etcd/default")).Should().Be("member\n");
 

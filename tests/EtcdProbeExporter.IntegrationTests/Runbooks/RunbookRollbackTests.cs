@@ -83,7 +83,7 @@ public sealed class RunbookRollbackTests
         var diagnosis = await exporter.FollowStepAsync("^Check whether the cluster was restored on purpose");
         (await diagnosis.PasteAsync(node, diagnosis.Blocks).SucceedsAsync()).Should()
             .MatchRegex(@"""Count"" : \d\b", "only the probes' keys exist");
-        (await cluster.PasteAsync(node, CompareOldData).SucceedsAsync()).Should()
+        (await node.PasteAsync($"{NameOldDataAndSnapshot}\n{CompareOldData}").SucceedsAsync()).Should()
             .MatchRegex(@"(?s) (?!132)\d+ +130 +132\b.* 132 +130 +132\b", "the keys and the last application put are the same");
 
         var volume = await diagnosis.FollowAsync("a-volume-was-not-mounted");

@@ -51,13 +51,16 @@ public sealed class RunbookStartTests
         }
 
         await cluster.WaitUntilServingAsync(running);
-        (await cluster.Nodes.Except(running).Single().PasteAsync(Start).SucceedsAsync()).Should().Contain("OK to start");
+        var last = cluster.Nodes.Except(running).Single();
+        var logIn = Regex.Match(await last.PasteAsync(Start).StopsAsync("rejects the login"), "read -rsp .*").Value;
+        (await last.PasteAsync($"{{ {logIn}; }} <<<{cluster.Password}\n{Start}").SucceedsAsync()).Should().Contain("OK to start: ");
         await cluster.WaitUntilServingAsync(cluster.Nodes);
+        await last.PasteAsync(Restart).StopsAsync(logIn);
         (await cluster.EtcdctlAsync(dead, "get known")).Should().Be("known\nbefore\n");
     }
 
     [NodeFact(Requirements.Kubernetes)]
-    public async Task One_paste_ends_a_lost_quorum_on_kubeadm_even_if_the_shell_has_a_rejected_certificate()
+    public async Task One_paste_ends_a_lost_quorum_on_kubeadm_even_with_a_rejected_certificate_and_then_maintains_the_member()
     {
         const string UseOtherCertificate =
             "export ETCDCTL_CERT=/etc/kubernetes/pki/front-proxy-client.crt ETCDCTL_KEY=/etc/kubernetes/pki/front-proxy-client.key";
@@ -69,8 +72,12 @@ public sealed class RunbookStartTests
         var rejected = await cluster.Nodes[2].PasteAsync($"{UseOtherCertificate}\n{Start}").SucceedsAsync();
 
         await cluster.WaitUntilServingAsync(cluster.Nodes);
-        fresh.Should().Contain("OK to start").And.NotContain("Trying again");
-        rejected.Should().ContainAll("Trying again with the peer certificate", "OK to start");
+        fresh.Should().Contain("OK to start");
+        rejected.Should().Contain("OK to start");
+        foreach (var block in new[] { DefragmentNode, CopyAndCompare, Restart })
+        {
+            await cluster.Nodes[2].PasteAsync(block).SucceedsAsync();
+        }
     }
 
     [NodeFact]
@@ -227,7 +234,7 @@ public sealed class RunbookStartTests
 
         var output = await cluster.PasteAsync(survivor, ["DISCARD_MEMBER=m2", .. replacement]).StopsAsync("STOP: m1 may hold data");
 
-        output.Should().Contain("this data", "the summary precedes the confirmation");
+        output.Should().Contain("this data", "the summary precedes the confirmation").And.NotContainAny("Do not start", "Follow");
         (await survivor.IsEtcdRunningAsync()).Should().BeFalse();
         (await survivor.RunAsync($"ls {survivor.Layout.DataDirectory}")).Should().Be("member\n");
         await cluster.PasteAsync(survivor, [Regex.Match(output, @"DISCARD_MEMBER=\w+").Value, .. replacement]).SucceedsAsync();

@@ -85,7 +85,9 @@ public sealed class RunbookUnusualNodeTests
         var refusal = await old.PasteAsync($"{UseOtherCa}\n{Start}").StopsAsync("STOP: m2 was not started");
 
         refusal.Should().Contain($"{emptied.Address}:2380 has no record");
-        afterPowerCut.Should().Contain("no other member responds").And.NotContain("Trying again");
+        afterPowerCut.Should().Contain("no other member responds");
+        (await old.PasteAsync($"{UseOtherCa}\netcd-probe-exporter check-data {old.Layout.DataDirectory}").SucceedsAsync()).Should()
+            .Match("*no other member responds*: TLS: *", "the functions of 3.0.0 try the peer certificate after these words");
     }
 
     /// <summary>The manual of 2.0.0 restarts a member with these functions, and operators have copies of it.</summary>
@@ -110,10 +112,10 @@ public sealed class RunbookUnusualNodeTests
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
         var node = cluster.Nodes[0];
         await node.StopEtcdAsync();
-        (await node.PasteAsync($"{HideOpenssl}\n{Preflight}").SucceedsAsync()).Should().NotContain("openssl is missing");
+        (await node.PasteAsync($"{HideOpenssl}\n{Preflight}").SucceedsAsync()).Should().Contain("OK: this node is prepared");
 
         await node.ConfigureAsync(("peer-cert-file", "/etc/etcd/peer.crt"));
 
-        (await node.PasteAsync($"{HideOpenssl}\n{Preflight}").SucceedsAsync()).Should().Contain("openssl is missing");
+        (await node.PasteAsync($"{HideOpenssl}\n{Preflight}").SucceedsAsync()).Should().Contain("openssl is missing").And.NotContain("OK");
     }
 }

@@ -48,8 +48,7 @@ internal sealed partial class ServedSection
         }
 
         var connect = await FollowAsync(Connect);
-        var functions = await connect.FollowAsync("load-the-shell-functions");
-        return await node.PasteAsync(string.Join('\n', [functions.Blocks[0], connect.Blocks[0], .. blocks]));
+        return await node.PasteAsync(string.Join('\n', [connect.Blocks[0], .. blocks]));
     }
 
     private static string GetCommands(string block) =>

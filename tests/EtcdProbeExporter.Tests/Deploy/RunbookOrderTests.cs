@@ -22,6 +22,39 @@ public sealed class RunbookOrderTests
     }
 
     [Fact]
+    public void Block_that_calls_a_shell_function_loads_it_and_selects_the_members_that_it_queries()
+    {
+        var blocks = Directory.GetFiles(RunbookDirectory, "*.md").Where(file => Path.GetFileName(file) != "ShellFunctions.md")
+            .SelectMany(file => File.ReadAllText(file).Split("```").Where((_, index) => index % 2 == 1))
+            .Where(block => Regex.IsMatch(block, @"^ *(etcd|apiserver)_[a-z]|\bfail """, RegexOptions.Multiline)).ToList();
+
+        blocks.Should().HaveCountGreaterThan(15).And.AllSatisfy(block => block.Should().Contain(" || . /usr/share/etcd-probe-exporter/"));
+        blocks.Where(block => Regex.IsMatch(block, @"etcdctl |etcd_(start|ready|verify|check_data|compare_data)")).Should()
+            .AllSatisfy(block => block.Should().Contain("\nexport ETCDCTL_ENDPOINTS=").And.NotContain("unset"));
+    }
+
+    [Theory]
+    [InlineData("DatabaseSpace", "## Compact and defragment")]
+    [InlineData("DatabaseSpace", "### Defragment")]
+    [InlineData("DatabaseSpace", "## Disarm the alarm")]
+    [InlineData("EtcdAlarmCorrupt", "## Mitigation")]
+    [InlineData("EtcdFaultToleranceExhausted", "## Mitigation")]
+    [InlineData("EtcdLearnerLagging", "## Mitigation")]
+    [InlineData("EtcdMemberListMismatch", "## Mitigation")]
+    [InlineData("EtcdWalFsyncSlow", "### Transfer leadership")]
+    [InlineData("MemberWillNotStart", "## Start a member")]
+    [InlineData("MemberWillNotStart", "## Remove a member whose machine is gone")]
+    [InlineData("MemberWillNotStart", "## Replace a member")]
+    [InlineData("Platforms", "### Stop a member")]
+    [InlineData("Platforms", "### Restart a member")]
+    public void Section_that_needs_a_quorum_ends_with_where_to_go_without_one(string page, string heading) =>
+        ReadSection(page, heading).Trim().Split('\n')[^1].Should().MatchRegex(@"quorum.*\((EtcdQuorumLost|Restore)\.md\)");
+
+    [Fact]
+    public void Relief_for_a_slow_disk_begins_with_check() =>
+        ReadSection("EtcdWalFsyncSlow", "## Mitigation").Should().StartWith("Run `etcd-probe-exporter check`");
+
+    [Fact]
     public void Warnings_about_the_only_copy_come_before_undoing_a_change_and_looking_up_the_log() =>
         ReadSection("MemberWillNotStart", "## Find the cause").Should()
             .MatchRegex(@"(?s)EtcdDataRolledBack.*#bitnami-images.*#restart-a-pod-of-a-statefulset.*`etcdcluster`.*\| Log line \|");
