@@ -146,7 +146,7 @@ public sealed class RunbookHazardTests
 
         await cluster.PasteAsync(node, PastedFunctions, Functions, Restart).StopsAsync("outdated; copy the file again");
         await node.RunAsync("mount -t tmpfs tmpfs /usr/share/etcd-probe-exporter");
-        (await node.PasteAsync(Restart).StopsAsync("STOP: etcd-functions.sh is missing")).Trim().Split('\n').Should().ContainSingle();
+        (await node.PasteAsync(Restart).StopsAsync("STOP: etcd-functions.sh is missing")).Should().NotContainAny("not found", "No such");
         (await node.IsEtcdRunningAsync()).Should().BeFalse();
         (await node.RunAsync("ls /etc/systemd/system /var/tmp")).Should().NotContain("etcd.service.d").And.NotContain("etcd-m1");
     }

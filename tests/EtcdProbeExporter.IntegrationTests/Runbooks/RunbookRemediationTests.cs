@@ -231,7 +231,7 @@ public sealed partial class RunbookRemediationTests
 
         var mitigation = await exporter.FollowStepAsync("^Compare the data of member m3");
         var replacement = await mitigation.FollowAsync("replace-a-member");
-        replacement.Blocks[0].Should().StartWith("export MEMBER=m3\n");
+        replacement.Blocks[0].Should().Be("export MEMBER=m3");
         replacement.Blocks[1].Should().Contain(damaged.Endpoint);
         await replacement.ReplaceMemberAsync(damaged);
         await mitigation.PasteAsync(healthy, mitigation.Blocks).SucceedsAsync();
