@@ -11,6 +11,7 @@ namespace EtcdProbeExporter.Cli.CheckData;
 internal static class DataEvaluator
 {
     private const string MountOrReplace = "mount its volume, or replace the member";
+    private const string NewCluster = "A new cluster is started without etcd_start or this check";
 
     /// <param name="peerUrl">The member's peer URL, or null if it is unknown.</param>
     public static DataVerdict Evaluate(MemberData data, ClusterEvidence cluster, EndpointAddress? peerUrl)
@@ -99,7 +100,8 @@ internal static class DataEvaluator
     {
         if (members.Count == 0)
         {
-            return Refuse("no member responds to confirm that this member is new; check its volume", RefusalSections.Unmounted);
+            return Refuse(
+                $"no member responds to confirm that this member is new; check its volume. {NewCluster}", RefusalSections.Unmounted);
         }
 
         if (peerUrl is null)
@@ -117,9 +119,7 @@ internal static class DataEvaluator
         if (members.Find(member => FindRow(member) is { NeverStarted: false }) is { } founder)
         {
             return Refuse(
-                $"{founder.Address} does not list the member as just added; {MountOrReplace}. "
-                    + "The members of a new cluster are started without etcd_start or this check",
-                RefusalSections.Replace);
+                $"{founder.Address} does not list the member as just added; {MountOrReplace}. {NewCluster}", RefusalSections.Replace);
         }
 
         if (!members.Exists(member => member.IsVerified))

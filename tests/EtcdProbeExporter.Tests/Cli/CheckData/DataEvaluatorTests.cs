@@ -224,7 +224,8 @@ public sealed class DataEvaluatorTests
         var host = Running(2, JustAdded);
 
         Evaluate(empty, [host]).Reason.Should().Be(VerdictReason.NewMember);
-        Evaluate(empty, [Running(2, NoneServed)]).Explanation.Should().Contain("a new cluster are started without etcd_start");
+        Evaluate(empty, [Running(2, NoneServed)]).Explanation.Should().Contain("A new cluster is started without etcd_start");
+        Evaluate(empty, []).Explanation.Should().Contain("A new cluster is started without etcd_start");
         Evaluate(empty, [host, Running(3, AllServed)]).Reason.Should().Be(VerdictReason.Empty);
         Evaluate(empty, [host, Running(3, [Served(3)]) with { ClusterId = new(0xd) }]).Reason.Should().Be(VerdictReason.Empty);
         DataEvaluator.Evaluate(empty, new ClusterEvidence { Members = [host] }, peerUrl: null)
