@@ -11,7 +11,7 @@
 # vmalert also needs -remoteWrite.url, to store the recorded series.
 #
 # Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
-#   - the exporter's diagnosis, first step and links in each alert
+#   - the exporter's diagnosis and links in each alert
 #   - a comparison between several exporters, so that one that is cut off from etcd does not page
 #   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and slow writes
 #   - alerts for the clients' own failing or slow requests
@@ -129,10 +129,8 @@ groups:
           summary: etcd member WAL fsync latency was high.
           description: >-
             Member {{ $labels.instance }}: p99 WAL fsync latency was about {{ $value | humanizeDuration }}, estimated from bucket bounds.
-            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
-            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
-            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # Pages if the p99 is above the threshold, or three fsyncs in two minutes took longer than the next bucket bound. A recent fsync must have
@@ -150,10 +148,8 @@ groups:
           summary: etcd member WAL fsync latency was very high.
           description: >-
             Member {{ $labels.instance }}: the slowest WAL fsyncs took at least {{ $value | humanizeDuration }}.
-            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
-            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
-            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # Warns at once after an fsync of over 8s. Kubernetes's controllers and Patroni give up their leases after 10s.
@@ -166,7 +162,7 @@ groups:
           summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
           description: >-
             Member {{ $labels.instance }}: a WAL fsync stalled for over 8s. Clients may have lost their leases.
-            Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
+            Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
 
       # Pages for the third such fsync in 15m.
@@ -180,7 +176,7 @@ groups:
           description: >-
             Member {{ $labels.instance }}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s within 15 minutes.
             Clients may have lost their leases.
-            Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
+            Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
 
       # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
@@ -196,7 +192,7 @@ groups:
           summary: etcd member WAL fsync stalled repeatedly.
           description: >-
             Member {{ $labels.instance }}: at least {{ $value | printf "%.0f" }} WAL fsyncs stalled within an hour.
-            Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
+            Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
 
       # The warning of EtcdWalFsyncSlow, for backend commits.
@@ -211,10 +207,8 @@ groups:
           summary: etcd member backend commit latency was high.
           description: >-
             Member {{ $labels.instance }}: p99 backend commit latency was about {{ $value | humanizeDuration }}, estimated from bucket bounds.
-            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
-            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
-            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # The page of EtcdWalFsyncSlow, for backend commits. The three slow commits must take four times the threshold, because a commit makes two
@@ -232,10 +226,8 @@ groups:
           summary: etcd member backend commit latency was very high.
           description: >-
             Member {{ $labels.instance }}: the slowest backend commits took at least {{ $value | humanizeDuration }}.
-            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
-            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
-            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.
@@ -254,7 +246,7 @@ groups:
           summary: etcd member disk is stalled.
           description: >-
             Member {{ $labels.instance }} has completed no WAL fsync for 2 minutes.
-            Do now: Check the disk and the kernel log of its node, and run etcd-probe-exporter check.
+            Do now: Check the disk and the kernel log of its node, then follow "Mitigation" in the runbook EtcdDiskStalled.
           runbook_url: etcd-probe-exporter runbook EtcdDiskStalled
 
   # Whether the rules above have data. Delete this group if you cannot scrape etcd.
@@ -303,7 +295,7 @@ groups:
           summary: The disk alerts of an etcd cluster have no data.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram.
-            Do now: Check that Prometheus scrapes every member (job kv-members) and keeps both histograms.
+            Do now: Check that Prometheus scrapes every member, as in "Mitigation" in the runbook EtcdDiskMetricsMissing.
           runbook_url: etcd-probe-exporter runbook EtcdDiskMetricsMissing
 
   # These rules use the exporter's probes.
@@ -321,7 +313,7 @@ groups:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes or new connections fail on all endpoints.
-            Do now: Run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert's runbook.
             If a page about data is open, follow it first.
           runbook_url: etcd-probe-exporter runbook EtcdClusterWritesFailing
 
@@ -347,7 +339,7 @@ groups:
           summary: etcd cluster writes keep failing.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last hour.
-            Do now: Run etcd-probe-exporter report --since 6h.
+            Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdWriteErrorBudgetBurn.
           runbook_url: etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn
 
       # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
@@ -372,8 +364,7 @@ groups:
           summary: etcd cluster writes timed out on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes timed out on all endpoints for about ten seconds or longer. Clients may have lost their leases.
-            Do now: Run etcd-probe-exporter report --since 6h, and look for a backup, a snapshot or a network change at that time.
-            Then check which clients restarted or failed over.
+            Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdClusterWritesTimedOut.
           runbook_url: etcd-probe-exporter runbook EtcdClusterWritesTimedOut
 
       # The latest linearizable read failed on all endpoints. This also fires if the exporter's own user is denied.
@@ -385,7 +376,7 @@ groups:
           summary: etcd cluster linearizable reads are failing on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: linearizable reads fail on all endpoints.
-            Do now: Run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert's runbook.
             If a page about data is open, follow it first.
           runbook_url: etcd-probe-exporter runbook EtcdClusterReadsFailing
 
@@ -398,8 +389,8 @@ groups:
           summary: etcd cluster has lost quorum.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has too few voting members for quorum.
-            Do now: Run etcd-probe-exporter check to find the unavailable members. Do not delete any data directory.
-            If a page about data is open, follow it first.
+            Do now: Run etcd-probe-exporter check to find the unavailable members, then follow "Mitigation" in the runbook EtcdQuorumLost. Do not
+            delete any data directory. If a page about data is open, follow it first.
           runbook_url: etcd-probe-exporter runbook EtcdQuorumLost
 
       # Puts through a member time out, and its WAL is blocked. The cluster must be writable, because a member also stops writing its WAL
@@ -414,7 +405,7 @@ groups:
           summary: etcd member disk is stalled.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }}: a WAL write is blocked, and writes time out.
-            Do now: Check the disk and the kernel log of its node, and run etcd-probe-exporter check.
+            Do now: Check the disk and the kernel log of its node, then follow "Mitigation" in the runbook EtcdDiskStalled.
           runbook_url: etcd-probe-exporter runbook EtcdDiskStalled
 
       # Puts through a reachable member time out, or keep stalling. A member that is defragmenting does not count.
@@ -426,7 +417,7 @@ groups:
           summary: Writes through an etcd endpoint are stalled.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} is reachable, but writes through it stall.
-            Do now: Check the disk, the kernel log and the peer network of its node, and run etcd-probe-exporter check.
+            Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.
           runbook_url: etcd-probe-exporter runbook EtcdEndpointWriteStalled
 
       # A voting member has no leader and fails linearizable reads, while the cluster serves them. A learner has another state.
@@ -442,7 +433,7 @@ groups:
           summary: etcd member accepts clients but has no leader.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} has no leader. Requests through it fail, while the rest of the cluster works.
-            Do now: Read the member's log output for peer connection errors (port 2380) and slow fdatasync, and run etcd-probe-exporter check.
+            Do now: Read its log output for peer connection errors, then follow "Mitigation" in the runbook EtcdEndpointNoLeader.
           runbook_url: etcd-probe-exporter runbook EtcdEndpointNoLeader
 
       # Lease keep-alives through a member fail, although writes succeed.
@@ -454,17 +445,13 @@ groups:
           summary: Lease renewals through an etcd endpoint are failing.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }}: lease renewals fail.
-            Do now: Check the leader, which renews all leases, and run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdLeaseFailing.
           runbook_url: etcd-probe-exporter runbook EtcdLeaseFailing
 
-      # 1 once an endpoint's JSON gateway has worked, and 0 after probe.json_gateway was false. A restarted exporter has forgotten that.
+      # 1 if an endpoint's JSON gateway has worked in the last day. A restarted exporter has forgotten that.
       # It says nothing about another endpoint, which may be a load balancer that forwards only gRPC.
       - record: etcd_endpoint:etcd_probe_json_gateway:worked
-        expr: |
-          max by (etcd_cluster, etcd_endpoint) (etcd_probe_json_gateway_success == 1 or last_over_time(etcd_endpoint:etcd_probe_json_gateway:worked[24h]))
-            and on (etcd_cluster, etcd_endpoint) etcd_probe_endpoint_configured
-            and on (etcd_cluster) etcd_probe_json_gateway_enabled == 1
-            or 0 * last_over_time(etcd_endpoint:etcd_probe_json_gateway:worked[24h]) and on (etcd_cluster) etcd_probe_json_gateway_enabled == 0
+        expr: max by (etcd_cluster, etcd_endpoint) (max_over_time(etcd_probe_json_gateway_success[1d]))
 
       # A JSON gateway that is expected to work fails, and none works. A rejected common name depends on the exporter's own certificate.
       # The ALERTS operand keeps the page firing while the exporter restarts or is down, and for ten minutes after the cluster's removal.
@@ -486,7 +473,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the JSON gateway works on no endpoint, so clients such as Patroni and APISIX cannot reach etcd.
             If no client needs it, set probe.json_gateway to false in the exporter, which ends this alert.
-            Do now: Run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check --probe.json-gateway=true, then follow "Mitigation" in the runbook EtcdJsonGatewayFailing.
           runbook_url: etcd-probe-exporter runbook EtcdJsonGatewayFailing
 
       # The same failure while another gateway works, or for a rejected common name until the exporter restarts.
@@ -505,7 +492,7 @@ groups:
             Endpoint {{ $labels.etcd_endpoint }}: reads through the JSON gateway fail, while gRPC works.{{ if eq $labels.reason "common_name" }}
             etcd rejects the exporter's certificate for its common name. That depends on the caller's certificate, so other clients may be
             unaffected.{{ end }}
-            Do now: Run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check --probe.json-gateway=true, then follow "Mitigation" in the runbook EtcdJsonGatewayFailing.
           runbook_url: etcd-probe-exporter runbook EtcdJsonGatewayFailing
 
       # The exporter has conclusive evidence, such as two cluster IDs, so this pages at once.
@@ -516,7 +503,8 @@ groups:
           summary: etcd cluster has a confirmed split brain.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a split brain.
-            Do now: Check that every endpoint belongs to this cluster. If so, stop all writing clients and back up every data directory.
+            Do now: Check that every configured endpoint belongs to the cluster. If they all do, stop all writing clients, and follow "Mitigation"
+            in the runbook EtcdSplitBrain. Do not restart or remove any member yet.
           runbook_url: etcd-probe-exporter runbook EtcdSplitBrain
 
       # Pages at once, and for an hour, after a lost write or a stale read, for example.
@@ -527,7 +515,8 @@ groups:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}).
-            Do now: Back up every member's data directory. Do not restart or defragment any member.
+            Do now: Do not restart or defragment any member. Back up every member's data directory, then follow "Mitigation" in the runbook
+            EtcdConsistencyViolation.
           runbook_url: etcd-probe-exporter runbook EtcdConsistencyViolation
 
       # Pages at once, and for an hour, if the whole cluster restarts at a lower revision: with the same ID, or empty with a new one.
@@ -546,7 +535,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour, and may have lost data.
             Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted.
-            Do not delete data or start a member with old data.
+            Do not delete data or start a member with old data. Then follow "Mitigation" in the runbook EtcdDataRolledBack.
           runbook_url: etcd-probe-exporter runbook EtcdDataRolledBack
 
       # The exporter stops its write probes at the same size, so that it never raises the alarm itself.
@@ -558,8 +547,7 @@ groups:
           summary: etcd database is at or near its quota.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }}: the database is at {{ $value | humanizePercentage }} of its quota.
-            Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot,
-            then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.
+            Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.
           runbook_url: etcd-probe-exporter runbook EtcdDatabaseFillingUp
 
       # A member's database has reached its quota. The state covers an exporter that may not call Status.
@@ -574,9 +562,8 @@ groups:
           summary: etcd cluster has a NOSPACE alarm.
           description: >-
             Cluster {{ $labels.etcd_cluster }} rejects all writes.
-            Do now: Follow "Compact and defragment" and "Disarm the alarm" in the runbook DatabaseSpace.
-            If the database stays full or fills again, find the writer with etcd-probe-exporter db-usage on a snapshot.
-            If a page about data is open, follow it first.
+            Do now: Run etcd-probe-exporter check, which says what frees the space, then follow "Mitigation" in the runbook EtcdAlarmNoSpace. If a
+            page about data is open, follow it first.
           runbook_url: etcd-probe-exporter runbook EtcdAlarmNoSpace
 
       # etcd has found that the members' data differs.
@@ -590,7 +577,8 @@ groups:
           summary: etcd cluster has a CORRUPT alarm.
           description: >-
             Cluster {{ $labels.etcd_cluster }} rejects all writes.
-            Do now: Back up every member's data directory. Do not restart or defragment any member.
+            Do now: Do not restart or defragment any member. Back up every member's data directory, then follow "Mitigation" in the runbook
+            EtcdAlarmCorrupt.
           runbook_url: etcd-probe-exporter runbook EtcdAlarmCorrupt
 
       # One member that is down only warns, because the cluster still serves requests. The range covers a member that keeps crashing.
@@ -605,7 +593,7 @@ groups:
           summary: etcd endpoint is unavailable.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} is unavailable.
-            Do now: Run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdEndpointDown.
           runbook_url: etcd-probe-exporter runbook EtcdEndpointDown
 
       # No alert on the probes covers a voting member that is not among the endpoints, and the failure tolerance is unknown.
@@ -641,7 +629,8 @@ groups:
           summary: etcd cluster is no longer monitored and may be down.
           description: >-
             The scrapes of job {{ $labels.job }} fail, or its target has vanished.
-            Do now: Check etcd first, with etcd-probe-exporter check from another host. Then bring the exporter back.
+            Do now: Check etcd first, with etcd-probe-exporter check or etcdctl endpoint health from another host. Then follow "Mitigation" in the
+            runbook EtcdClusterNotMonitored.
           runbook_url: etcd-probe-exporter runbook EtcdClusterNotMonitored
 
       # One exporter's scrapes fail, or the last scrape target has disappeared.
@@ -655,7 +644,7 @@ groups:
           summary: etcd-probe-exporter is down.
           description: >-
             Prometheus has no metrics from etcd-probe-exporter{{ with $labels.instance }} at {{ . }}{{ end }}.
-            Do now: Start the exporter, or restore its scrape target.
+            Do now: Read the exporter's log output, then follow "Mitigation" in the runbook EtcdProbeExporterDown.
           runbook_url: etcd-probe-exporter runbook EtcdProbeExporterDown
 
       # Every election increases the term. A rolling restart causes up to one per member, so add 1 for each member above three.
@@ -671,5 +660,5 @@ groups:
           summary: etcd cluster had frequent leader changes.
           description: >-
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections within 15 minutes.
-            Do now: Run etcd-probe-exporter check.
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdFrequentLeaderChanges.
           runbook_url: etcd-probe-exporter runbook EtcdFrequentLeaderChanges

@@ -59,13 +59,13 @@ internal static class ChartRules
                 ["summary"] = alert.Summary,
                 ["description"] = format(alert.Description),
                 ["runbook_url"] = format(alert.DefaultRunbookUrl),
-                ["dashboard_url"] = format(alert.DefaultDashboardUrl),
+                ["dashboard_url"] = format(Alert.DefaultDashboardUrl),
             },
             ["dashboard"] = alert.DashboardPath,
         };
-        foreach (var (name, text) in alert.DiagnosisAnnotations)
+        if (alert.IsAboutCluster)
         {
-            description["annotations"]![name] = format(text);
+            description["annotations"]!["diagnosis"] = format(Alert.Diagnosis);
         }
 
         foreach (var (name, value) in alert.Labels)

@@ -57,7 +57,9 @@ select_rules() {
     BEGIN { while ((getline name < list) > 0) keep[name] = 1 }
     /^ *- (alert|record): / { on = $3 in keep }
     /^groups:|^- name: |^ *#/ { on = 0 }
-    $2 ~ /^&/ { anchors[substr($2, 2)] = substr($0, index($0, $2) + length($2) + 1) }
+    !/^        / { anchor = "" }
+    anchor != "" { anchors[anchor] = anchors[anchor] "\n" $0 }
+    $2 ~ /^&/ { anchor = substr($2, 2); anchors[anchor] = $3 }
     NF == 2 && $2 ~ /^\*/ { $0 = "      " $1 " " anchors[substr($2, 2)] }
     on { print }'
 }

@@ -17,8 +17,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod, alarm_member_id: '0' }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
-              description: "Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+              description: 'Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member''s data directory, then follow "Mitigation" in the runbook EtcdAlarmCorrupt.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmCorrupt"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""

@@ -27,9 +27,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster prod: the newest backup matching /b/*.db is 1d 2h 29m 0s old. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
+              description: 'Cluster prod: the newest backup matching /b/*.db is 1d 2h 29m 0s old. Do now: Check the backup job and its directory, then follow "Mitigation" in the runbook EtcdBackupOld.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 28h
         alertname: EtcdBackupOld

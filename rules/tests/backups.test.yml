@@ -37,27 +37,27 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: none, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster none: no complete backup matches /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
+              description: 'Cluster none: no complete backup matches /b/*.db. Do now: Check the backup job and its directory, then follow "Mitigation" in the runbook EtcdBackupOld.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=none"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
+              description: 'Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, then follow "Mitigation" in the runbook EtcdBackupOld.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=hangs"
+              dashboard_url: ""
       - eval_time: 50m
         alertname: EtcdBackupOld
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
+              description: 'Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, then follow "Mitigation" in the runbook EtcdBackupOld.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=hangs"
+              dashboard_url: ""
   - name: 'EtcdBackupSmall fires below half the usual size until a full backup follows, and ignores a slightly smaller or first backup'
     interval: 1m
     input_series:
@@ -80,9 +80,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdBackupSmall, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
               summary: "Newest etcd backup is unusually small."
-              description: "Cluster prod: the newest backup matching /b/*.db is 48% of the usual size. Do now: Verify the checksum of the latest backup of the cluster. If it is wrong, take a new backup."
+              description: 'Cluster prod: the newest backup matching /b/*.db is 48% of the usual size. Do now: Verify the checksum of that backup, then follow "Mitigation" in the runbook EtcdBackupSmall.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackupSmall"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 65m
         alertname: EtcdBackupSmall

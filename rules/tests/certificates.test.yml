@@ -70,76 +70,76 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-a expires in 9d 22h 59m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-a expires in 9d 22h 59m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'c:2379', etcd_member: m-c, node: c, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-c expires in 19d 22h 59m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-c expires in 19d 22h 59m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 59m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 59m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'e:2379', etcd_member: m-e, node: e, side: peer }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the peer port of m-e expires in 4d 22h 59m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the peer port of m-e expires in 4d 22h 59m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the exporter's client certificate expires in 4d 22h 59m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the exporter''s client certificate expires in 4d 22h 59m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 2h
         alertname: EtcdCertificateExpiring
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-a expires in 9d 22h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-a expires in 9d 22h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'c:2379', etcd_member: m-c, node: c, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-c expires in 19d 22h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-c expires in 19d 22h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'e:2379', etcd_member: m-e, node: e, side: peer }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the peer port of m-e expires in 4d 22h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the peer port of m-e expires in 4d 22h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: certificate, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
-              description: "Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-d expires in 23h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'Short-lived certificates do not warn permanently, and page when renewal is long overdue'
     interval: 1m
     input_series:
@@ -173,24 +173,24 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-a expires in 6h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-a expires in 6h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10h
         alertname: EtcdCertificateExpiring
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdCertificateExpiring, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the certificate or a CA on the client port of m-a expires in 2h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-a expires in 2h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: certificate, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
-              description: "Cluster prod: the certificate or a CA on the client port of m-a expires in 2h 0m 0s. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the certificate or a CA on the client port of m-a expires in 2h 0m 0s. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""

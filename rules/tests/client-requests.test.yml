@@ -23,7 +23,7 @@ tests:
               description: 'Member a:2379 (prod) has failed or rejected Authenticate requests for 5 minutes (at least 4.1 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 14m
         alertname: EtcdClientRequestsFailing
   - name: 'The same logins warn if they are spread over five members, one of which is down'
@@ -47,7 +47,7 @@ tests:
               description: 'Member a:2379 (prod) has failed or rejected Authenticate requests for 5 minutes (at least 0.8 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'The refused logins of a single Patroni warn'
     interval: 15s
     input_series:
@@ -63,7 +63,7 @@ tests:
               description: 'Member a:2379 (prod) has failed or rejected Authenticate requests for 5 minutes (at least 0.3 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'A Patroni whose MemberList requests are rejected warns, although the exporter is denied Status'
     interval: 15s
     input_series:
@@ -83,7 +83,7 @@ tests:
               description: 'Member a:2379 (prod) has failed or rejected MemberList requests for 5 minutes (at least 0.4 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'Three exporters without the root role do not warn, even if each is denied a hash and a range every minute'
     interval: 15s
     input_series:
@@ -191,7 +191,7 @@ tests:
               description: 'Member b:2379 (prod) has failed or rejected Range requests for 5 minutes (at least 10.0 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'The failures of the probes do not warn, also on a target without a cluster label'
     interval: 15s
     input_series:
@@ -221,7 +221,7 @@ tests:
               description: 'Member a:2379 (etcd) has failed or rejected Put requests for 5 minutes (at least 1.0 per second). Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate, check the clients'' passwords.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster="
+              dashboard_url: ""
   - name: 'Slow requests warn while the probes are fast, and keep the ticket open for an hour'
     interval: 15s
     input_series:
@@ -240,10 +240,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a, grpc_method: Range }
             exp_annotations:
               summary: "etcd member served client requests slowly."
-              description: 'Member a:2379 (prod): at least 2.0 Range requests per second took over 500ms. Do now: Run etcd-probe-exporter check. If it reports no slowness, search the log output of the member for took too long, which names the keys.'
+              description: 'Member a:2379 (prod): at least 2.0 Range requests per second took over 500ms. Do now: Search its log output for took too long, then follow "Mitigation" in the runbook EtcdClientRequestsSlow.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsSlow"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 76m
         alertname: EtcdClientRequestsSlow
   - name: 'Slow probes, large probe reads and slow maintenance do not warn'
@@ -290,7 +290,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a, grpc_method: Range }
             exp_annotations:
               summary: "etcd member served client requests slowly."
-              description: 'Member a:2379 (prod): at least 1.0 Range requests per second took over 500ms. Do now: Run etcd-probe-exporter check. If it reports no slowness, search the log output of the member for took too long, which names the keys.'
+              description: 'Member a:2379 (prod): at least 1.0 Range requests per second took over 500ms. Do now: Search its log output for took too long, then follow "Mitigation" in the runbook EtcdClientRequestsSlow.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClientRequestsSlow"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""

@@ -8,8 +8,6 @@ tests:
     input_series:
       - series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m1 is stalled.",first_step="Check it.",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '2x80'
-      - series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 is stalled.",alert="EtcdEndpointWriteStalled",subject="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
-        values: '1x40'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x80'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'
@@ -25,9 +23,8 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check it."
+              description: '10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall. Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.'
               diagnosis: "m1 is stalled."
-              first_step: "Check it."
               runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
               dashboard_url: "http://10.0.0.1:10379/"
   - name: 'An alert names the Node after the exporter on that node has disappeared'
@@ -48,9 +45,8 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
+              description: '10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall. Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
               dashboard_url: "http://10.0.0.1:10379/"
   - name: 'A single stall resolves two minutes after it ends'
@@ -58,8 +54,6 @@ tests:
     input_series:
       - series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m1 is stalled.",first_step="Check it.",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '2x80'
-      - series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 is stalled.",alert="EtcdEndpointWriteStalled",subject="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
-        values: '1x40'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x80'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'
@@ -75,9 +69,8 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check it."
+              description: '10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall. Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.'
               diagnosis: "m1 is stalled."
-              first_step: "Check it."
               runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
               dashboard_url: "http://10.0.0.1:10379/"
       - eval_time: 8m45s

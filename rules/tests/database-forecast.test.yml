@@ -31,10 +31,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseGrowing, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within days."
-              description: "Cluster prod: the database will reach its quota in 4d 19h 54m 4s at the last week's growth rate. Do now: Check that compaction runs. If it does, find the client whose data grows."
+              description: 'Cluster prod: the database will reach its quota in 4d 19h 54m 4s at the last week''s growth rate. Do now: Check that compaction runs, then follow "Mitigation" in the runbook EtcdDatabaseGrowing.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseGrowing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 7d6h
         alertname: EtcdDatabaseGrowing
   - name: 'If the exporter does not report the quota, the forecast uses etcd''s own metrics'
@@ -75,9 +75,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseGrowing, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within days."
-              description: "Member m1 (prod): the database will reach its quota in 4d 0h 0m 0s at the last week's growth rate. Do now: Check that compaction runs. If it does, find the client whose data grows."
+              description: 'Member m1 (prod): the database will reach its quota in 4d 0h 0m 0s at the last week''s growth rate. Do now: Check that compaction runs, then follow "Mitigation" in the runbook EtcdDatabaseGrowing.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseGrowing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 7d6h
         alertname: EtcdDatabaseGrowing

@@ -18,8 +18,8 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDiskMetricsMissing, etcd_cluster: prod }
             exp_annotations:
               summary: "The disk alerts of an etcd cluster have no data."
-              description: "Cluster prod: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire. Do now: Check that Prometheus scrapes every member (job kv-members) and keeps both histograms."
+              description: 'Cluster prod: Prometheus lacks a member''s WAL fsync or backend commit histogram, so its disk latency alerts cannot fire. Do now: Check that Prometheus scrapes every member, as in "Mitigation" in the runbook EtcdDiskMetricsMissing.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDiskMetricsMissing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - { eval_time: 20m, alertname: EtcdDiskMetricsMissing }

@@ -16,33 +16,33 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDiskSpaceLow, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is running out of space."
-              description: "Exporter x:10379: etcd's file system has 8% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
+              description: 'Exporter x:10379: etcd''s file system has 8% of its space free. Do now: Free up space or expand the file system, as in "Mitigation" in the runbook EtcdDiskSpaceLow. Do not delete files in etcd''s data directory.'
               runbook_url: "etcd-probe-exporter runbook EtcdDiskSpaceLow"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - eval_time: 13m30s
         alertname: EtcdDiskSpaceLow
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdDiskSpaceLow, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is running out of space."
-              description: "Exporter x:10379: etcd's file system has 2% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
+              description: 'Exporter x:10379: etcd''s file system has 2% of its space free. Do now: Free up space or expand the file system, as in "Mitigation" in the runbook EtcdDiskSpaceLow. Do not delete files in etcd''s data directory.'
               runbook_url: "etcd-probe-exporter runbook EtcdDiskSpaceLow"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - eval_time: 14m
         alertname: EtcdDiskSpaceLow
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdDiskSpaceLow, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is running out of space."
-              description: "Exporter x:10379: etcd's file system has 2% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
+              description: 'Exporter x:10379: etcd''s file system has 2% of its space free. Do now: Free up space or expand the file system, as in "Mitigation" in the runbook EtcdDiskSpaceLow. Do not delete files in etcd''s data directory.'
               runbook_url: "etcd-probe-exporter runbook EtcdDiskSpaceLow"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: resources, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is almost full."
-              description: "Exporter x:10379: etcd's file system has 2% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
+              description: 'Exporter x:10379: etcd''s file system has 2% of its space free. Do now: Free up space or expand the file system, as in "Mitigation" in the runbook EtcdDiskSpaceLow. Do not delete files in etcd''s data directory.'
               runbook_url: "etcd-probe-exporter runbook EtcdDiskSpaceLow"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - eval_time: 20m
         alertname: EtcdDiskSpaceLow
   - name: 'EtcdDiskSpaceLow: thresholds for the free fraction, free bytes and inodes'

@@ -15,10 +15,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: certificate, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
-              description: "Cluster prod: the exporter's client certificate has expired. Do now: Renew it, as the runbook describes for your platform."
+              description: 'Cluster prod: the exporter''s client certificate has expired. Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'A database that has outgrown its quota is described without a negative duration'
     interval: 1m
     input_series:
@@ -31,14 +31,14 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member a:2379 (etcd): the database has reached its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'Member a:2379 (etcd): the database has reached its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: resources, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is at or near its quota."
-              description: "Member a:2379 (etcd): the database is at 110% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'Member a:2379 (etcd): the database is at 110% of its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""

@@ -20,9 +20,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
+              description: 'Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Read the exporter''s log output, then follow "Mitigation" in the runbook EtcdProbeExporterDown.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - eval_time: 40m
         alertname: EtcdProbeExporterDown
   - name: 'EtcdProbeExporterDown fires when the target is gone'
@@ -39,9 +39,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
+              description: 'Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Read the exporter''s log output, then follow "Mitigation" in the runbook EtcdProbeExporterDown.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
   - name: 'EtcdProbeExporterDown fires when no exporter was ever scraped, and ignores other targets that are down'
     interval: 15s
     input_series:
@@ -54,9 +54,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Prometheus has no metrics from any etcd-probe-exporter, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
+              description: 'Prometheus has no metrics from any etcd-probe-exporter, so its probe alerts cannot fire. Do now: Read the exporter''s log output, then follow "Mitigation" in the runbook EtcdProbeExporterDown.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
   - name: 'A replaced pod counts as a missing exporter only if its members are no longer probed'
     interval: 15s
     input_series:
@@ -87,9 +87,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: '10.1.0.3:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Exporter 10.1.0.3:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
+              description: 'Exporter 10.1.0.3:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Read the exporter''s log output, then follow "Mitigation" in the runbook EtcdProbeExporterDown.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
   - name: 'An upgrade does not count as a missing exporter'
     interval: 15s
     input_series:
@@ -129,17 +129,17 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeStale, etcd_cluster: unevaluated, etcd_endpoint: 'a:2379', job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter has stopped probing or evaluating an endpoint."
-              description: "Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unevaluated) for 1 minute. Its alerts may resolve although an outage continues. Do now: Double the exporter's CPU limit if it is throttled, or else restart the exporter."
+              description: 'Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unevaluated) for 1 minute. Its alerts may resolve although an outage continues. Do now: Check whether the exporter''s CPU is throttled, then follow "Mitigation" in the runbook EtcdProbeStale.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeStale, etcd_cluster: unprobed, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter has stopped probing or evaluating an endpoint."
-              description: "Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unprobed) for 1 minute. Its alerts may resolve although an outage continues. Do now: Double the exporter's CPU limit if it is throttled, or else restart the exporter."
+              description: 'Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unprobed) for 1 minute. Its alerts may resolve although an outage continues. Do now: Check whether the exporter''s CPU is throttled, then follow "Mitigation" in the runbook EtcdProbeStale.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - eval_time: 9m
         alertname: EtcdProbeStale
   - name: 'EtcdProbeInternalError fires for the component with new errors, ignores old errors, and resolves'
@@ -158,9 +158,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeInternalError, where: round, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is reporting internal errors."
-              description: "Exporter x:10379 reported internal errors in the last 15 minutes (component: round). Do now: Report the error from the exporter's log output as a bug. etcd needs no action."
+              description: 'Exporter x:10379 reported internal errors in the last 15 minutes (component: round). Do now: Report the error, as in "Mitigation" in the runbook EtcdProbeInternalError. etcd needs no action.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeInternalError"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - eval_time: 30m
         alertname: EtcdProbeInternalError
   - name: 'EtcdProbeBucketsMissing fires when only native histograms are stored, and not on a restart'
@@ -183,9 +183,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeBucketsMissing, version: '1', revision: r, job: any, instance: 'native:10379' }
             exp_annotations:
               summary: "Classic histogram buckets are missing for etcd-probe-exporter."
-              description: "Exporter native:10379 has no classic histogram buckets in Prometheus, which the write latency alerts need. Do now: Enable classic histograms in the scrape job, as the runbook describes."
+              description: 'Exporter native:10379 has no classic histogram buckets in Prometheus, which the write latency alerts need. Do now: Enable classic histograms in the scrape job, as in "Mitigation" in the runbook EtcdProbeBucketsMissing.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeBucketsMissing"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
   - name: 'EtcdProbeWatchdog always fires'
     interval: 15s
     input_series:
@@ -198,6 +198,6 @@ tests:
           - exp_labels: { severity: none }
             exp_annotations:
               summary: "Alerting pipeline is working."
-              description: "This alert always fires to show that Prometheus and Alertmanager are working. Do now: Route it to a dead man's switch that pages when it stops arriving."
+              description: 'This alert always fires to show that Prometheus and Alertmanager are working. Do now: Route it to a dead man''s switch, as in "Mitigation" in the runbook EtcdProbeWatchdog.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeWatchdog"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""

@@ -19,11 +19,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster writes are failing on all endpoints."
-              description: "Cluster prod: writes or new connections have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check. If a page about data is open, follow it first."
+              description: 'Cluster prod: writes or new connections have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert''s runbook. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10m
         alertname: EtcdClusterWritesFailing
   - name: 'EtcdClusterReadsFailing (critical) fires only for the affected cluster and resolves'
@@ -42,11 +41,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster linearizable reads are failing on all endpoints."
-              description: "Cluster prod: linearizable reads have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check. If a page about data is open, follow it first."
+              description: 'Cluster prod: linearizable reads have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert''s runbook. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClusterReadsFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10m
         alertname: EtcdClusterReadsFailing
   - name: 'EtcdQuorumLost (critical) fires only for the affected cluster and resolves'
@@ -65,11 +63,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has lost quorum."
-              description: "Cluster prod has no quorum until 1 of its unavailable members can vote again. Do now: Run etcd-probe-exporter check. If a page about data is open, follow it first."
+              description: 'Cluster prod has no quorum until 1 of its unavailable members can vote again. Do now: Run etcd-probe-exporter check to find the unavailable members, then follow "Mitigation" in the runbook EtcdQuorumLost. Do not delete any data directory. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdQuorumLost"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10m
         alertname: EtcdQuorumLost
   - name: 'EtcdFaultToleranceExhausted (warning) fires only for the affected cluster and resolves'
@@ -92,11 +89,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
-              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Find the unavailable member with etcd-probe-exporter check, then follow \"Mitigation\" in the runbook EtcdFaultToleranceExhausted. Do not restart any other member."
+              description: 'Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Find the unavailable member with etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdFaultToleranceExhausted. Do not restart any other member.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 15m
         alertname: EtcdFaultToleranceExhausted
   - name: 'EtcdFaultToleranceExhausted does not fire for a cluster that is too small to tolerate a failure'
@@ -143,11 +139,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
-              description: "m-a on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
+              description: 'm-a on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdEndpointDown.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdWatchStalled fires only for the affected endpoint and resolves'
     interval: 15s
     input_series:
@@ -174,11 +169,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "m-a on node a (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
+              description: 'm-a on node a (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 14m
         alertname: EtcdWatchStalled
   - name: 'EtcdEndpointReadStalled fires only for the affected endpoint and resolves'
@@ -207,11 +201,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Linearizable reads through an etcd endpoint are stalled."
-              description: "m-a on node a (prod): linearizable reads have timed out for 1 minute. Do now: Search its log output for ReadIndex warnings, and run etcd-probe-exporter check."
+              description: 'm-a on node a (prod): linearizable reads have timed out for 1 minute. Do now: Search its log output for ReadIndex warnings, then follow "Mitigation" in the runbook EtcdEndpointReadStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointReadStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 13m
         alertname: EtcdEndpointReadStalled
   - name: 'EtcdProbeSlowWrites fires within two minutes for the slow state'
@@ -238,11 +231,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint were slow."
-              description: "m-a on node a (prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check."
+              description: 'm-a on node a (prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdProbeSlowWrites.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 78m
         alertname: EtcdProbeSlowWrites
   - name: 'EtcdEndpointDown fires across changing failure states and resolves'
@@ -273,11 +265,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
-              description: "m-a on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
+              description: 'm-a on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdEndpointDown.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 15m
         alertname: EtcdEndpointDown
   - name: 'EtcdSplitBrain pages immediately when confirmed'
@@ -308,11 +299,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a confirmed split brain."
-              description: "Cluster prod has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything."
+              description: 'Cluster prod has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check that every configured endpoint belongs to the cluster. If they all do, stop all writing clients, and follow "Mitigation" in the runbook EtcdSplitBrain. Do not restart or remove any member yet.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdSplitBrain"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 2m
         alertname: EtcdStaleLeader
       - eval_time: 10m
@@ -345,11 +335,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdSplitBrain, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster may have a split brain."
-              description: "Cluster prod: two members claim to be the leader. Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: two members claim to be the leader. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdSplitBrain. Do not restart or remove any member yet.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdSplitBrain"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10m
         alertname: EtcdSplitBrain
   - name: 'EtcdStaleLeader names the stale leader and resolves'
@@ -398,11 +387,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdStaleLeader, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd member is a stale leader."
-              description: "Cluster prod: m-a still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: m-a still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdStaleLeader.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdStaleLeader"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 2m45s
         alertname: EtcdSplitBrain
       - eval_time: 10m
@@ -425,11 +413,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has no leader."
-              description: "Cluster prod has had no leader for 1 minute. Do now: Run etcd-probe-exporter check. If a page about data is open, follow it first."
+              description: 'Cluster prod has had no leader for 1 minute. Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert''s runbook. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdNoLeader"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 11m
         alertname: EtcdNoLeader
   - name: 'EtcdFrequentLeaderChanges fires for more than three elections in 15 minutes and resolves'
@@ -448,11 +435,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster had frequent leader changes."
-              description: "Cluster prod had 5 elections within 15 minutes. Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod had 5 elections within 15 minutes. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdFrequentLeaderChanges.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFrequentLeaderChanges"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdFrequentLeaderChanges
   - name: 'EtcdTermDivergence (warning) fires only for the affected cluster and resolves'
@@ -471,11 +457,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
-              description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: the members'' raft terms have differed for 2 minutes (currently by 1). Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdTermDivergence.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdTermDivergence"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 12m
         alertname: EtcdTermDivergence
   - name: 'EtcdConsistencyViolation fires on the first violation of each kind and resolves after an hour'
@@ -496,11 +481,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod, kind: lost_write }
             exp_annotations:
               summary: "etcd cluster violated a consistency guarantee."
-              description: "Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
+              description: 'Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member''s data directory, then follow "Mitigation" in the runbook EtcdConsistencyViolation.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdConsistencyViolation"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 1h9m
         alertname: EtcdConsistencyViolation
   - name: 'EtcdDataRolledBack fires once for two exporters, resolves after an hour, and ignores a restarted exporter'
@@ -521,11 +505,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster went back to an earlier revision."
-              description: "Cluster prod went back to an earlier revision in the last hour, and may have lost data. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
+              description: 'Cluster prod went back to an earlier revision in the last hour, and may have lost data. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member''s data volume is mounted. Do not delete data or start a member with old data. Then follow "Mitigation" in the runbook EtcdDataRolledBack.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDataRolledBack"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 1h9m
         alertname: EtcdDataRolledBack
   - name: 'EtcdFaultToleranceExhausted fires while three voters have become two, and not for a cluster that was always small, whatever its name'
@@ -559,11 +542,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
-              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Find the unavailable member with etcd-probe-exporter check, then follow \"Mitigation\" in the runbook EtcdFaultToleranceExhausted. Do not restart any other member."
+              description: 'Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Find the unavailable member with etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdFaultToleranceExhausted. Do not restart any other member.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 17m
         alertname: EtcdFaultToleranceExhausted
   - name: 'EtcdAlarmNoSpace fires once per member, regardless of which endpoints report the alarm, and resolves'
@@ -600,11 +582,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Follow \"Compact and defragment\" and \"Disarm the alarm\" in the runbook DatabaseSpace. If the database stays full or fills again, find the writer with etcd-probe-exporter db-usage on a snapshot. If a page about data is open, follow it first."
+              description: 'Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Run etcd-probe-exporter check, which says what frees the space, then follow "Mitigation" in the runbook EtcdAlarmNoSpace. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 12m
         alertname: EtcdAlarmNoSpace
   - name: 'EtcdAlarmNoSpace fires on rejected writes alone when the alarm list is unavailable'
@@ -625,11 +606,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Follow \"Compact and defragment\" and \"Disarm the alarm\" in the runbook DatabaseSpace. If the database stays full or fills again, find the writer with etcd-probe-exporter db-usage on a snapshot. If a page about data is open, follow it first."
+              description: 'Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Run etcd-probe-exporter check, which says what frees the space, then follow "Mitigation" in the runbook EtcdAlarmNoSpace. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdAlarmCorrupt fires once per member, regardless of which endpoints report the alarm, and resolves'
     interval: 15s
     input_series:
@@ -664,11 +644,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
-              description: "Cluster prod has a CORRUPT alarm on member 1f and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+              description: 'Cluster prod has a CORRUPT alarm on member 1f and rejects all writes. Do now: Do not restart or defragment any member. Back up every member''s data directory, then follow "Mitigation" in the runbook EtcdAlarmCorrupt.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmCorrupt"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 12m
         alertname: EtcdAlarmCorrupt
   - name: 'EtcdAlarmCorrupt fires on rejected writes alone when the alarm list is unavailable'
@@ -689,11 +668,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: data, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
-              description: "Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+              description: 'Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member''s data directory, then follow "Mitigation" in the runbook EtcdAlarmCorrupt.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmCorrupt"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdMemberListMismatch reports the kind and the count'
     interval: 15s
     input_series:
@@ -712,11 +690,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdMemberListMismatch, etcd_cluster: prod, kind: foreign_cluster }
             exp_annotations:
               summary: "Probed endpoints do not match the etcd member list."
-              description: "Cluster prod: the probed endpoints do not match the member list (foreign_cluster: 1). Do now: Run etcd-probe-exporter check to see which members are affected."
+              description: 'Cluster prod: the probed endpoints do not match the member list (foreign_cluster: 1). Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdMemberListMismatch.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdMemberListMismatch"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 27m
         alertname: EtcdMemberListMismatch
   - name: 'EtcdLearnerLagging fires only for learners'
@@ -755,10 +732,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdLearnerLagging, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d }
             exp_annotations:
               summary: "etcd learner is lagging or has not been promoted."
-              description: "m-d on node d (prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Check whether the member has caught up with the leader (etcdctl endpoint status), then follow \"Mitigation\" in the runbook EtcdLearnerLagging."
+              description: 'm-d on node d (prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Compare its raft index with the leader''s, then follow "Mitigation" in the runbook EtcdLearnerLagging.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 35m
         alertname: EtcdLearnerLagging
   - name: 'EtcdProbeSlowWrites computes the exact fraction of slow writes'
@@ -797,10 +774,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint were slow."
-              description: "m-a on node a (prod): at least 20% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check."
+              description: 'm-a on node a (prod): at least 20% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdProbeSlowWrites.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdProbeSlowWrites

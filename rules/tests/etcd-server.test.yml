@@ -78,11 +78,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency was high."
-              description: "Member m1 (prod): p99 WAL fsync latency was about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
+              description: 'Member m1 (prod): p99 WAL fsync latency was about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdWalFsyncSlow
   - name: 'EtcdWalFsyncSlow (critical) fires on the slow member and resolves'
@@ -161,11 +160,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency was very high."
-              description: "Member m1 (prod): the slowest WAL fsyncs took at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
+              description: 'Member m1 (prod): the slowest WAL fsyncs took at least 512ms (threshold 500ms). Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdWalFsyncSlow
   - name: 'EtcdBackendCommitSlow (warning) fires on the slow member and resolves'
@@ -244,11 +242,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency was high."
-              description: "Member m1 (prod): p99 backend commit latency was about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
+              description: 'Member m1 (prod): p99 backend commit latency was about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdBackendCommitSlow
   - name: 'EtcdBackendCommitSlow (critical) fires on the slow member and resolves'
@@ -327,11 +324,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency was very high."
-              description: "Member m1 (prod): the slowest backend commits took at least 256ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
+              description: 'Member m1 (prod): the slowest backend commits took at least 256ms (threshold 250ms). Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdBackendCommitSlow
   - name: 'EtcdWalFsyncSlow names the job when there is no etcd_cluster label'
@@ -376,11 +372,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency was very high."
-              description: "Member a:2379 (etcd): the slowest WAL fsyncs took at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
+              description: 'Member a:2379 (etcd): the slowest WAL fsyncs took at least 512ms (threshold 500ms). Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook EtcdWalFsyncSlow. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""
   - name: 'EtcdDiskStalled fires when fsyncs stop on one member while the cluster commits'
     interval: 15s
     input_series:
@@ -405,11 +400,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member disk is stalled."
-              description: "Member a:2379 (etcd) has completed no WAL fsync for 2 minutes while the cluster keeps committing. A disk write is likely blocked. Do now: Check the disk and the kernel log on its node, and run etcd-probe-exporter check."
+              description: 'Member a:2379 (etcd) has completed no WAL fsync for 2 minutes while the cluster keeps committing. A disk write is likely blocked. Do now: Check the disk and the kernel log of its node, then follow "Mitigation" in the runbook EtcdDiskStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""
       - eval_time: 30m
         alertname: EtcdDiskStalled
   - name: 'EtcdDiskStalled does not fire for a member that reports no leader'
@@ -466,11 +460,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd leader sent heartbeats late."
-              description: "Member a:2379 (etcd) sent 35 heartbeats late within 15 minutes. Do now: Run etcd-probe-exporter check."
+              description: 'Member a:2379 (etcd) sent 35 heartbeats late within 15 minutes. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdHeartbeatsLate.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdHeartbeatsLate"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdHeartbeatsLate
   - name: 'EtcdPeerNetworkSlow names the peer and resolves'
@@ -517,11 +510,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdPeerNetworkSlow, job: etcd, instance: 'a:2379', To: 1f, node: a }
             exp_annotations:
               summary: "etcd peer round-trip time was high."
-              description: "Member a:2379 (etcd): the RTT to peer 1f was about 286.7ms, estimated from bucket bounds (threshold 150ms). Do now: Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members."
+              description: 'Member a:2379 (etcd): the RTT to peer 1f was about 286.7ms, estimated from bucket bounds (threshold 150ms). Do now: Check the network link of its node, then follow "Mitigation" in the runbook EtcdPeerNetworkSlow.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdPeerNetworkSlow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""
       - eval_time: 98m
         alertname: EtcdPeerNetworkSlow
   - name: 'EtcdDatabaseQuotaLow fires at 80%, keeps firing through a scrape gap, and resolves'
@@ -544,10 +536,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member a:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseQuotaLow."
+              description: 'Member a:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseQuotaLow.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""
       - eval_time: 45m
         alertname: EtcdDatabaseQuotaLow

@@ -28,11 +28,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster was burning its write latency budget too fast."
-              description: "Cluster prod: 1.667% of successful writes within 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: 1.667% of successful writes within 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdWriteLatencyBudgetBurn.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 6h
         alertname: EtcdWriteLatencyBudgetBurn
   - name: 'A 10% rate of slow writes pages within an hour and resolves'
@@ -53,19 +52,17 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster was burning its write latency budget very fast."
-              description: "Cluster prod: 10% of successful writes within an hour took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: 10% of successful writes within an hour took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdWriteLatencyBudgetBurn.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster was burning its write latency budget too fast."
-              description: "Cluster prod: 4.286% of successful writes within 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: 4.286% of successful writes within 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdWriteLatencyBudgetBurn.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 9h
         alertname: EtcdWriteLatencyBudgetBurn
   - name: 'Database growth of 1 GB per hour warns early and pages at 95%; growth that has stopped does not alert'
@@ -96,27 +93,27 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "m1 on node a (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'm1 on node a (prod): the database will reach its quota in 2h 52m 56s at the last hour''s growth rate. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 7h38m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "m1 on node a (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'm1 on node a (prod): the database will reach its quota in 14m 56s at the last hour''s growth rate. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is at or near its quota."
-              description: "m1 on node a (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'm1 on node a (prod): the database is at 96.83% of its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 9h30m
         alertname: EtcdDatabaseFillingUp
   - name: 'If the exporter does not report the quota, etcd''s own metrics trigger the same alerts without duplicates'
@@ -142,27 +139,27 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member m1 (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'Member m1 (prod): the database will reach its quota in 2h 52m 56s at the last hour''s growth rate. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 7h38m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member m1 (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'Member m1 (prod): the database will reach its quota in 14m 56s at the last hour''s growth rate. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: resources, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is at or near its quota."
-              description: "Member m1 (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseFillingUp."
+              description: 'Member m1 (prod): the database is at 96.83% of its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 9h30m
         alertname: EtcdDatabaseFillingUp
   - name: 'Mixed versions warn after an hour but not after 30 minutes; an unknown version is ignored'
@@ -187,11 +184,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdVersionsDiffer, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are running different versions."
-              description: "Cluster prod has been running 2 different etcd versions for 1 hour. Do now: List the members' versions with etcd-probe-exporter check, then follow \"Mitigation\" in the runbook EtcdVersionsDiffer."
+              description: 'Cluster prod has been running 2 different etcd versions for 1 hour. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdVersionsDiffer.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdVersionsDiffer"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 130m
         alertname: EtcdVersionsDiffer
   - name: 'A caught-up learner warns after an hour unless it is promoted in time'
@@ -220,10 +216,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdLearnerLagging, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m4, node: d }
             exp_annotations:
               summary: "etcd learner is lagging or has not been promoted."
-              description: "m4 on node d (prod) has been a learner for an hour. Do now: Check whether the member has caught up with the leader (etcdctl endpoint status), then follow \"Mitigation\" in the runbook EtcdLearnerLagging."
+              description: 'm4 on node d (prod) has been a learner for an hour. Do now: Compare its raft index with the leader''s, then follow "Mitigation" in the runbook EtcdLearnerLagging.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 120m
         alertname: EtcdLearnerLagging
   - name: 'EtcdWriteErrorBudgetBurn warns when 1% of writes fail for hours'
@@ -242,11 +238,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write error budget too fast."
-              description: "Cluster prod: 1% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h."
+              description: 'Cluster prod: 1% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdWriteErrorBudgetBurn.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdWriteErrorBudgetBurn pages when an hour consumes days of budget'
     interval: 15s
     input_series:
@@ -267,18 +262,16 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: budget, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write error budget very fast."
-              description: "Cluster prod: 3.333% of writes failed on all endpoints in the last hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h."
+              description: 'Cluster prod: 3.333% of writes failed on all endpoints in the last hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdWriteErrorBudgetBurn.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write error budget too fast."
-              description: "Cluster prod: 10% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h."
+              description: 'Cluster prod: 10% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdWriteErrorBudgetBurn.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 2h
         alertname: EtcdWriteErrorBudgetBurn

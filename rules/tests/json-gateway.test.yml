@@ -213,15 +213,14 @@ tests:
       - expr: 'count_over_time(group(ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing",severity="critical"})[25m:1m]) >= bool 25'
         eval_time: 30m
         exp_samples: [{ labels: '{}', value: 1 }]
-  - name: 'The setting false ends the page, and the gateway is no longer expected afterward'
+  - name: 'The setting false ends the page'
     interval: 15s
     input_series:
       - { series: 'up{job="any",instance="x:10379"}', values: '1x120' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x120' }
-      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x20 0x19 1x79' }
-      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x7 0x12 stale _x19 0x79' }
+      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x20 0x99' }
+      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x7 0x12 stale' }
       - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="observed",reason="not_found",job="any",instance="x:10379"}', values: '_x8 1x12 stale' }
-      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="unknown",reason="not_found",job="any",instance="x:10379"}', values: '_x41 1x79' }
     promql_expr_test:
       - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
         eval_time: 5m

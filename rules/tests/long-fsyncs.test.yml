@@ -15,10 +15,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync stalled for long enough that clients can lose their leases."
-              description: "Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              description: 'Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - { eval_time: 68m, alertname: EtcdWalFsyncStalled }
   - name: 'EtcdWalFsyncStalled keeps firing if the member exits after the stall, and restarts'
     interval: 1m
@@ -39,28 +39,27 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync stalled for long enough that clients can lose their leases."
-              description: "Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              description: 'Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 14m
         alertname: EtcdWalFsyncStalled
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync stalled for long enough that clients can lose their leases."
-              description: "Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              description: 'Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: slowness, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync kept stalling for long enough that clients can lose their leases."
-              description: "Member m0 (prod): 3 WAL fsyncs stalled for over 8s within 15 minutes. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              description: 'Member m0 (prod): 3 WAL fsyncs stalled for over 8s within 15 minutes. Clients may have lost their leases. Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdWalFsyncStalled warns for 30 short or 3 long stalls in an hour, and not for fewer'
     interval: 1m
     input_series:
@@ -89,8 +88,6 @@ tests:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="localhost:2381",node="b",job="etcd",le="+Inf"}', values: '100 200 301+100x2' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="localhost:2381",node="healthy",job="etcd",le="8.192"}', values: '100+100x4' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="localhost:2381",node="healthy",job="etcd",le="+Inf"}', values: '100 200 300+100x2' }
-      # The copy of another ruler must not fail the join.
-      - { series: 'instance:etcd_node:info{instance="localhost:2381",job="etcd",node="a",found_node="a",prometheus="edge"}', values: '1x4' }
       - { series: 'etcd_network_snapshot_send_failures{instance="[fd00::1]:2381",job="etcd"}', values: '0 0 1 1 1' }
     promql_expr_test:
       - expr: 'group by (alertname, node) (ALERTS{alertname=~"EtcdWalFsyncStalled|EtcdSnapshotSendFailing",alertstate="firing"})'
@@ -100,12 +97,3 @@ tests:
           - { labels: '{alertname="EtcdWalFsyncStalled",node="a"}', value: 1 }
           - { labels: '{alertname="EtcdWalFsyncStalled",node="b"}', value: 1 }
           - { labels: '{alertname="EtcdSnapshotSendFailing",node="fd00::1"}', value: 1 }
-  - name: "The join for the node keeps a target's own etcd_node label"
-    interval: 1m
-    input_series:
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="a:2381",etcd_node="b",job="etcd",le="8.192"}', values: '100+100x4' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="a:2381",etcd_node="b",job="etcd",le="+Inf"}', values: '100 200 301+100x2' }
-    promql_expr_test:
-      - expr: 'group by (etcd_node, node) (ALERTS{alertname="EtcdWalFsyncStalled",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{ labels: '{etcd_node="b",node="a"}', value: 1 }]

@@ -51,33 +51,30 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "m2 on node 10.0.0.2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
+              description: 'm2 on node 10.0.0.2 (prod) is reachable, but writes through it stall. Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 4m
         alertname: EtcdDiskStalled
         exp_alerts:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
               summary: "etcd member disk is stalled."
-              description: "m2 on node 10.0.0.2 (prod): a WAL write is blocked, and writes time out. Do now: Check the disk and the kernel log on its node, and run etcd-probe-exporter check."
+              description: 'm2 on node 10.0.0.2 (prod): a WAL write is blocked, and writes time out. Do now: Check the disk and the kernel log of its node, then follow "Mitigation" in the runbook EtcdDiskStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10m
         alertname: EtcdEndpointDown
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m3, node: 10.0.0.3 }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
-              description: "m3 on node 10.0.0.3 (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
+              description: 'm3 on node 10.0.0.3 (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdEndpointDown.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 30m
         alertname: EtcdEndpointWriteStalled
   - name: 'Sidecars without member names are identified by node, using the target''s node label if present'
@@ -102,27 +99,24 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: worker-1 }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "127.0.0.1:2379 on node worker-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
+              description: '127.0.0.1:2379 on node worker-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '[::1]:2379', node: 'fd00::2' }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "[::1]:2379 on node fd00::2 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
+              description: '[::1]:2379 on node fd00::2 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'localhost:2379', node: c }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "localhost:2379 on node c (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
+              description: 'localhost:2379 on node c (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'The node of a remote endpoint is its host, not the exporter''s; a configured name is used as both endpoint and node'
     interval: 15s
     input_series:
@@ -141,19 +135,17 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '[2001:db8::1]:2379', node: '2001:db8::1' }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "[2001:db8::1]:2379 on node 2001:db8::1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
+              description: '[2001:db8::1]:2379 on node 2001:db8::1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: node-1, node: node-1 }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "node-1 on node node-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
+              description: 'node-1 on node node-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'Two exporters for one cluster produce one alert of each kind, even when they see different clusters failing'
     interval: 15s
     input_series:
@@ -184,33 +176,30 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "Writes through an etcd endpoint were slow."
-              description: "m1 on node 10.0.0.1 (prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check."
+              description: 'm1 on node 10.0.0.1 (prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdProbeSlowWrites.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 5m
         alertname: EtcdAlarmNoSpace
         exp_alerts:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Follow \"Compact and defragment\" and \"Disarm the alarm\" in the runbook DatabaseSpace. If the database stays full or fills again, find the writer with etcd-probe-exporter db-usage on a snapshot. If a page about data is open, follow it first."
+              description: 'Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Run etcd-probe-exporter check, which says what frees the space, then follow "Mitigation" in the runbook EtcdAlarmNoSpace. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 5m
         alertname: EtcdClusterWritesFailing
         exp_alerts:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster writes are failing on all endpoints."
-              description: "Cluster prod: writes or new connections have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check. If a page about data is open, follow it first."
+              description: 'Cluster prod: writes or new connections have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert''s runbook. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'Two endpoints for one member produce one alert and no evaluation error'
     interval: 15s
     input_series:
@@ -259,11 +248,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: 10.0.0.1 }
             exp_annotations:
               summary: "Writes through an etcd endpoint were slow."
-              description: "127.0.0.1:2379 on node 10.0.0.1 (prod): at least 12% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check."
+              description: '127.0.0.1:2379 on node 10.0.0.1 (prod): at least 12% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdProbeSlowWrites.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdStaleLeader fires for the stale leader and not for the current leader'
     interval: 15s
     input_series:
@@ -294,11 +282,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdStaleLeader, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd member is a stale leader."
-              description: "Cluster prod: m1 still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check."
+              description: 'Cluster prod: m1 still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdStaleLeader.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdStaleLeader"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'A member without a leader warns only if the cluster has one; a leaderless cluster pages separately'
     interval: 15s
     input_series:
@@ -321,22 +308,20 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
-              description: "a:2379 on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
+              description: 'a:2379 on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdEndpointDown.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 10m
         alertname: EtcdNoLeader
         exp_alerts:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: dark }
             exp_annotations:
               summary: "etcd cluster has no leader."
-              description: "Cluster dark has had no leader for 1 minute. Do now: Run etcd-probe-exporter check. If a page about data is open, follow it first."
+              description: 'Cluster dark has had no leader for 1 minute. Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert''s runbook. If a page about data is open, follow it first.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdNoLeader"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=dark"
+              dashboard_url: ""
   - name: 'For etcd''s own metrics, the node is the node label or the host, and a shared loopback address causes no evaluation error'
     interval: 15s
     input_series:
@@ -359,16 +344,14 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: '127.0.0.1:2379', etcd_cluster: prod, etcd_member: m1, node: 127.0.0.1 }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member m1 (prod): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseQuotaLow."
+              description: 'Member m1 (prod): the database is at 90% of its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseQuotaLow.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member 10.0.0.3:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow \"Mitigation\" in the runbook EtcdDatabaseQuotaLow."
+              description: 'Member 10.0.0.3:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseQuotaLow.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
+              dashboard_url: ""

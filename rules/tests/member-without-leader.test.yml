@@ -18,11 +18,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member accepts clients but has no leader."
-              description: "a:2379 on node a (prod) has had no leader for 1 minute. Requests through it fail, while the rest of the cluster works. Do now: Cause not determined. Read the log output of the member for peer connection errors (port 2380) and slow fdatasync."
+              description: 'a:2379 on node a (prod) has had no leader for 1 minute. Requests through it fail, while the rest of the cluster works. Do now: Read its log output for peer connection errors, then follow "Mitigation" in the runbook EtcdEndpointNoLeader.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointNoLeader"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - { eval_time: 7m, alertname: EtcdEndpointNoLeader }
   - name: 'A learner, a removed member, an election and a lost quorum do not page as a voter without a leader'
     interval: 15s
@@ -62,7 +61,6 @@ tests:
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="a:2379",operation="get",job="any",instance="x:10379"}', values: '0x12' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="x:10379"}', values: '1x12' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="a has no leader.",first_step="Repair the peer connection.",job="any",instance="x:10379"}', values: '3x12' }
-      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="a has no leader.",alert="EtcdEndpointNoLeader",subject="a:2379",job="any",instance="x:10379"}', values: '1x12' }
     alert_rule_test:
       - eval_time: 2m
         alertname: EtcdEndpointNoLeader
@@ -70,8 +68,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member accepts clients but has no leader."
-              description: "a:2379 on node a (prod) has had no leader for 1 minute. Requests through it fail, while the rest of the cluster works. Do now: Repair the peer connection."
+              description: 'a:2379 on node a (prod) has had no leader for 1 minute. Requests through it fail, while the rest of the cluster works. Do now: Read its log output for peer connection errors, then follow "Mitigation" in the runbook EtcdEndpointNoLeader.'
               diagnosis: "a has no leader."
-              first_step: "Repair the peer connection."
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointNoLeader"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""

@@ -120,7 +120,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeNameConflict, etcd_cluster: default }
             exp_annotations:
               summary: "Several etcd clusters have the same name."
-              description: "Exporters have reported 2 different cluster IDs under the name default for 15 minutes, so one cluster can hide another's outage. Do now: Compare the exporters' endpoints. If they belong to unrelated clusters, give each cluster its own name in the exporters' configuration."
+              description: 'Exporters have reported 2 different cluster IDs under the name default for 15 minutes, so one cluster can hide another''s outage. Do now: Compare the exporters'' endpoints, then follow "Mitigation" in the runbook EtcdProbeNameConflict.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeNameConflict"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""

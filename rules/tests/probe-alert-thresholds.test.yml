@@ -49,27 +49,24 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "Lease renewals through an etcd endpoint are failing."
-              description: "a:2379 on node a (prod): lease renewals have failed for 2 minutes, although writes succeed. Do now: Check the leader, which renews all leases, and run etcd-probe-exporter check."
+              description: 'a:2379 on node a (prod): lease renewals have failed for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdLeaseFailing.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdLeaseFailing, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }
             exp_annotations:
               summary: "etcd lease expired early or failed to expire."
-              description: "b:2379 on node b (prod): a probe lease expired before its TTL or failed to expire. Do now: Run etcd-probe-exporter check."
+              description: 'b:2379 on node b (prod): a probe lease expired before its TTL or failed to expire. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdLeaseFailing.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdLeaseFailing, etcd_cluster: prod, etcd_endpoint: 'c:2379', node: c }
             exp_annotations:
               summary: "etcd lease expired early or failed to expire."
-              description: "c:2379 on node c (prod): a probe lease expired before its TTL or failed to expire. Do now: Run etcd-probe-exporter check."
+              description: 'c:2379 on node c (prod): a probe lease expired before its TTL or failed to expire. Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdLeaseFailing.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
   - name: 'EtcdLargePacketsLost: fires only for the affected endpoint'
     interval: 15s
     input_series:

@@ -449,9 +449,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdOpenFilesHigh, job: etcd, instance: 'high:1', etcd_cluster: prod, etcd_member: m1, node: high }
             exp_annotations:
               summary: "etcd member is running out of file descriptors."
-              description: "Member m1 (prod) is using 80.09% of the file descriptors available for client connections. Do now: Find the client that holds the most connections (ss -tn on the node), and fix it."
+              description: 'Member m1 (prod) is using 80.09% of the file descriptors available for client connections. Do now: Find the client that holds the most connections, then follow "Mitigation" in the runbook EtcdOpenFilesHigh.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdOpenFilesHigh"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 7m
         alertname: EtcdOpenFilesHigh

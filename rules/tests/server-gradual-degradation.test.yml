@@ -26,10 +26,10 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFragmented, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is highly fragmented."
-              description: "Member m1 (prod): only 4% of the database file is in use. Do now: Check the free disk space of the member. During low traffic, follow \"Defragment\" in the runbook DatabaseSpace."
+              description: 'Member m1 (prod): only 4% of the database file is in use. Do now: Check the free disk space of the member. During low traffic, follow "Defragment" in the runbook DatabaseSpace.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFragmented"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 2h30m
         alertname: EtcdDatabaseFragmented
   - name: 'Slow watchers or pending events warn after 15 minutes; a short burst does not'
@@ -50,17 +50,17 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdWatchersSlow, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a }
             exp_annotations:
               summary: "etcd member has slow watchers."
-              description: "Member a:2379 (prod) has had slow watchers or pending watch events for 15 minutes (currently 3). Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client."
+              description: 'Member a:2379 (prod) has had slow watchers or pending watch events for 15 minutes (currently 3). Do now: Find the client that is not reading its watches, then follow "Mitigation" in the runbook EtcdWatchersSlow.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdWatchersSlow, job: etcd, instance: 'c:2379', etcd_cluster: prod, node: c }
             exp_annotations:
               summary: "etcd member has slow watchers."
-              description: "Member c:2379 (prod) has had slow watchers or pending watch events for 15 minutes (currently 20000). Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client."
+              description: 'Member c:2379 (prod) has had slow watchers or pending watch events for 15 minutes (currently 20000). Do now: Find the client that is not reading its watches, then follow "Mitigation" in the runbook EtcdWatchersSlow.'
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 80m
         alertname: EtcdWatchersSlow
   - name: 'The first failed snapshot send warns even though it creates the series, and the alert resolves'
@@ -77,21 +77,19 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdSnapshotSendFailing, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
               summary: "etcd leader is failing to send a snapshot."
-              description: "Member a:2379 (prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Search the log output of both members for database snapshot."
+              description: 'Member a:2379 (prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Read both members'' log output, then follow "Mitigation" in the runbook EtcdSnapshotSendFailing.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 50m
         alertname: EtcdSnapshotSendFailing
         exp_alerts:
           - exp_labels: { severity: warning, etcd_problem: EtcdSnapshotSendFailing, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
               summary: "etcd leader is failing to send a snapshot."
-              description: "Member a:2379 (prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Search the log output of both members for database snapshot."
+              description: 'Member a:2379 (prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Read both members'' log output, then follow "Mitigation" in the runbook EtcdSnapshotSendFailing.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 90m
         alertname: EtcdSnapshotSendFailing

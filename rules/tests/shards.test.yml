@@ -19,9 +19,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
-              description: "Job any: Prometheus has had no metrics from 1 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+              description: 'Job any: Prometheus has had no metrics from 1 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the missing shard, then follow "Mitigation" in the runbook EtcdProbeShardMissing.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - { eval_time: 18m, alertname: EtcdProbeShardsDisagree }
       - { eval_time: 35m, alertname: EtcdProbeShardMissing }
   - name: 'EtcdProbeShardMissing fires for shards that never existed, despite a second replica of another shard and an unsharded exporter'
@@ -41,9 +41,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
-              description: "Job any: Prometheus has had no metrics from 2 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+              description: 'Job any: Prometheus has had no metrics from 2 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the missing shard, then follow "Mitigation" in the runbook EtcdProbeShardMissing.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - { eval_time: 40m, alertname: EtcdProbeShardsDisagree }
   - name: 'Losing one of two replicas of a shard fires nothing'
     interval: 1m
@@ -112,21 +112,21 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: other, namespace: "x", exporter_namespace: "x", service: s }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
-              description: "Job other, service s, namespace x: Prometheus has had no metrics from 2 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+              description: 'Job other, service s, namespace x: Prometheus has had no metrics from 2 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the missing shard, then follow "Mitigation" in the runbook EtcdProbeShardMissing.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any, namespace: "y", exporter_namespace: "y", service: s }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
-              description: "Job any, service s, namespace y: Prometheus has had no metrics from 3 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+              description: 'Job any, service s, namespace y: Prometheus has had no metrics from 3 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the missing shard, then follow "Mitigation" in the runbook EtcdProbeShardMissing.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any, namespace: "x", exporter_namespace: "x", service: t }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
-              description: "Job any, service t, namespace x: Prometheus has had no metrics from 4 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+              description: 'Job any, service t, namespace x: Prometheus has had no metrics from 4 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the missing shard, then follow "Mitigation" in the runbook EtcdProbeShardMissing.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - { eval_time: 40m, alertname: EtcdProbeShardsDisagree }
   - name: 'EtcdProbeShardsDisagree fires when a rollout stalls, and resolves'
     interval: 1m
@@ -145,9 +145,9 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardsDisagree, job: any }
             exp_annotations:
               summary: "etcd-probe-exporter shards disagree on the number of shards."
-              description: "Job any: the exporters have used 2 different values of --total-shards for 30 minutes, so clusters may be probed twice or not at all. Do now: Complete or roll back the rollout, so that all shards run with the same --total-shards."
+              description: 'Job any: the exporters have used 2 different values of --total-shards for 30 minutes, so clusters may be probed twice or not at all. Do now: Complete or roll back the rollout, as in "Mitigation" in the runbook EtcdProbeShardsDisagree.'
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardsDisagree"
-              dashboard_url: "/d/etcd-probe-overview"
+              dashboard_url: ""
       - { eval_time: 30m, alertname: EtcdProbeShardMissing }
       - { eval_time: 50m, alertname: EtcdProbeShardMissing }
       - { eval_time: 50m, alertname: EtcdProbeShardsDisagree }

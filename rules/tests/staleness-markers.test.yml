@@ -36,21 +36,3 @@ tests:
       - expr: 'group by (alertname) (ALERTS{alertstate="firing",alertname="EtcdAlarmNoSpace"})'
         eval_time: 3m15s
         exp_samples: []
-  - name: 'Only the current diagnosis counts, although an earlier one ranks higher'
-    interval: 15s
-    input_series:
-      - { series: 'up{job="any",instance="x:10379"}', values: '1x24' }
-      - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="A.",first_step="Stop m0.",job="any",instance="x:10379"}', values: '5x3' }
-      - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="B.",first_step="Wait.",job="any",instance="x:10379"}', values: '_x4 2x3' }
-    promql_expr_test:
-      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
-        eval_time: 45s
-        exp_samples:
-          - { labels: '{first_step="Stop m0."}', value: 1 }
-      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
-        eval_time: 1m
-        exp_samples:
-          - { labels: '{first_step="Wait."}', value: 1 }
-      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
-        eval_time: 2m15s
-        exp_samples: []

@@ -70,7 +70,7 @@ tests:
         eval_time: 2m
         exp_samples:
           - { labels: '{etcd_cluster="up"}', value: 1 }
-  - name: 'The description names the state apply_stalled, and the alert resolves'
+  - name: 'The alert names the member, and resolves'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",job="any",instance="x:10379"}', values: '1x32' }
@@ -82,30 +82,10 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "m-a on node a (prod) is reachable, but writes through it stall (apply_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
+              description: 'm-a on node a (prod) is reachable, but writes through it stall. Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.'
               diagnosis: ""
-              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 5m
-        alertname: EtcdEndpointWriteStalled
-  - name: 'The description names the state write_stalled, and the alert resolves'
-    interval: 15s
-    input_series:
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",kind="other",job="any",instance="x:10379"}', values: '1+15x9 stale' }
-    alert_rule_test:
-      - eval_time: 2m
-        alertname: EtcdEndpointWriteStalled
-        exp_alerts:
-          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
-            exp_annotations:
-              summary: "Writes through an etcd endpoint are stalled."
-              description: "m-a on node a (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
-              diagnosis: ""
-              first_step: ""
-              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+              dashboard_url: ""
       - eval_time: 5m
         alertname: EtcdEndpointWriteStalled
   - name: 'A member without a leader warns if the exporter cannot tell whether the cluster has one'

@@ -40,5 +40,9 @@ internal static class RuleFiles
 
     internal sealed record Rule(
         string File, string Alert, string Expression, IReadOnlyDictionary<string, string> Labels,
-        IReadOnlyDictionary<string, string> Annotations, string Group, string For, string KeepFiringFor, string Record);
+        IReadOnlyDictionary<string, string> Annotations, string Group, string For, string KeepFiringFor, string Record)
+    {
+        /// <summary>The end of an alert's description, where the notification template splits it.</summary>
+        public string Step => Annotations["description"].Split(" Do now: ") is [_, var step] ? step : "";
+    }
 }

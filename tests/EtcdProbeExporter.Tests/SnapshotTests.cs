@@ -81,7 +81,7 @@ public sealed class SnapshotTests
             [
                 $"# {name}",
                 $"headline: {report.Headline}",
-                $"alert: {AlertDiagnosis.Create(report.Diagnosis)?.Text}",
+                $"alert: {AlertDiagnosis.Format(report.Diagnosis)}",
                 $"step: {report.Diagnosis.FirstStep?.Text}",
                 .. report.Diagnosis.Findings.Select(finding => $"finding: {finding.Text}"),
                 .. report.Events.DistinctBy(entry => entry.Kind).Select(entry => $"event: {entry.Text}"),

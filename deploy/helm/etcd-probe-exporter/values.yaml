@@ -248,6 +248,7 @@ prometheusRule:
   #   labels.env: prod
   # The status page and check use the same thresholds. They take precedence over rules.values in "config".
   # election_timeout changes only the thresholds. Prefer etcd.probe.election_timeout on k3s, RKE2 and OpenShift.
+  # The chart adds its own clusters to required_clusters. List those of other releases there.
   # scrape_interval follows the two intervals above if one is longer than 15s.
   settings:
     # Grafana's base URL. If empty, alerts link to the status page at a pod's IP address.

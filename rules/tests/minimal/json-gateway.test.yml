@@ -99,7 +99,8 @@ tests:
               summary: etcd's JSON gateway is failing on an endpoint.
               description: >-
                 Endpoint a:2379: reads through the JSON gateway fail, while gRPC works. etcd rejects the exporter's certificate for its common name.
-                That depends on the caller's certificate, so other clients may be unaffected. Do now: Run etcd-probe-exporter check.
+                That depends on the caller's certificate, so other clients may be unaffected.
+                Do now: Run etcd-probe-exporter check --probe.json-gateway=true, then follow "Mitigation" in the runbook EtcdJsonGatewayFailing.
               runbook_url: etcd-probe-exporter runbook EtcdJsonGatewayFailing
   - name: 'The ticket for a rejected common name ends when the exporter restarts'
     interval: 15s
@@ -224,15 +225,14 @@ tests:
       - expr: 'count_over_time(group(ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing",severity="critical"})[25m:1m]) >= bool 25'
         eval_time: 30m
         exp_samples: [{ labels: '{}', value: 1 }]
-  - name: 'The setting false ends the page, and the gateway is no longer expected afterward'
+  - name: 'The setting false ends the page'
     interval: 15s
     input_series:
       - { series: 'up{job="any",instance="x:10379"}', values: '1x120' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x120' }
-      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x20 0x19 1x79' }
-      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x7 0x12 stale _x19 0x79' }
+      - { series: 'etcd_probe_json_gateway_enabled{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x20 0x99' }
+      - { series: 'etcd_probe_json_gateway_success{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x7 0x12 stale' }
       - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="observed",reason="not_found",job="any",instance="x:10379"}', values: '_x8 1x12 stale' }
-      - { series: 'etcd_probe_json_gateway_failure_info{etcd_cluster="prod",etcd_endpoint="a:2379",expected="unknown",reason="not_found",job="any",instance="x:10379"}', values: '_x41 1x79' }
     promql_expr_test:
       - expr: 'group by (severity) (ALERTS{alertstate="firing",alertname="EtcdJsonGatewayFailing"})'
         eval_time: 5m

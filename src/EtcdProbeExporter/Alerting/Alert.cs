@@ -8,6 +8,12 @@ namespace EtcdProbeExporter.Alerting;
 /// </summary>
 internal sealed class Alert : Rule
 {
+    /// <summary>The annotation with the exporter's diagnosis, which every alert about a cluster has.</summary>
+    public static RuleText Diagnosis { get; } = new RuleTextParser("diagnosis").ParseAnnotation("${diagnosis}");
+
+    /// <summary>The link of every alert if the <c>dashboard_url</c> setting is empty.</summary>
+    public static RuleText DefaultDashboardUrl { get; } = new RuleTextParser("dashboard_url").ParseAnnotation("${default_dashboard_url}");
+
     /// <summary>
     /// Distinguishes rules that share an alert name, and prefixes their setting names (<c>page</c> in <c>page_for</c>). It is empty if the
     /// template specifies no role.
@@ -27,23 +33,14 @@ internal sealed class Alert : Rule
 
     public required RuleText Description { get; init; }
 
-    /// <summary>The annotations with the exporter's diagnosis, by name. An alert that is not about a cluster has none.</summary>
-    public required IReadOnlyList<(string Name, RuleText Text)> DiagnosisAnnotations { get; init; }
-
     /// <summary>Whether the alert has the <c>etcd_cluster</c> label. The other alerts are about the exporter.</summary>
-    public bool IsAboutCluster => DiagnosisAnnotations.Count > 0;
-
-    /// <summary>Whether the description contains the alert's default first step, which then applies to every cause.</summary>
-    public required bool DescribesDefaultStep { get; init; }
+    public required bool IsAboutCluster { get; init; }
 
     /// <summary>The path of the alert's dashboard, relative to the <c>dashboard_url</c> setting.</summary>
     public required string DashboardPath { get; init; }
 
     /// <summary>The link that is used if the <c>runbook_url</c> setting is empty.</summary>
     public required RuleText DefaultRunbookUrl { get; init; }
-
-    /// <summary>The link that is used if the <c>dashboard_url</c> setting is empty.</summary>
-    public required RuleText DefaultDashboardUrl { get; init; }
 
     /// <summary>The setting for the rule's <c>for</c> duration, or null if the alert fires immediately.</summary>
     public RuleSetting? ForSetting => DefaultFor is null ? null

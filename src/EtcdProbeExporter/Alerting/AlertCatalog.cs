@@ -5,13 +5,8 @@ namespace EtcdProbeExporter.Alerting;
 /// </summary>
 internal static class AlertCatalog
 {
-    private static readonly (IReadOnlyList<RuleFile> Files, IReadOnlyDictionary<string, RunbookSteps> FirstSteps) Templates =
-        Parse("etcd-probe-exporter.rules.yml", "etcd-probe.rules.yml", "etcd-server.rules.yml");
-
-    public static IReadOnlyList<RuleFile> Files => Templates.Files;
-
-    /// <summary>The first steps by alert name.</summary>
-    public static IReadOnlyDictionary<string, RunbookSteps> FirstSteps => Templates.FirstSteps;
+    public static IReadOnlyList<RuleFile> Files { get; } =
+        [Parse("etcd-probe-exporter.rules.yml"), Parse("etcd-probe.rules.yml"), Parse("etcd-server.rules.yml")];
 
     public static IReadOnlyList<Alert> All { get; } =
         [.. Files.SelectMany(file => file.Groups).SelectMany(group => group.Rules).OfType<Alert>()];
@@ -68,26 +63,15 @@ internal static class AlertCatalog
     public static readonly Alert DiskSpaceLowPage = Get("EtcdDiskSpaceLow", "page");
     public static readonly Alert DiskSpaceLowTicket = Get("EtcdDiskSpaceLow", "ticket");
     public static readonly Alert OpenFilesHigh = Get("EtcdOpenFilesHigh");
-    public static readonly Alert ErrorBudgetBurn = Get("EtcdWriteErrorBudgetBurn", "page");
-    public static readonly Alert LatencyBudgetBurn = Get("EtcdWriteLatencyBudgetBurn", "page");
     public static readonly Alert ExporterMisconfigured = Get("EtcdProbeExporterMisconfigured");
     public static readonly Alert ProbeStale = Get("EtcdProbeStale");
     public static readonly Alert ProbeInternalError = Get("EtcdProbeInternalError");
     public static readonly Alert ConfigRefused = Get("EtcdProbeConfigRefused");
 
-    // A leader sends no heartbeat while it waits for an fsync, and its followers then start an election.
-    public static readonly IReadOnlyList<Alert> DiskLatencyAlerts =
-        [WalFsyncSlowTicket, WalFsyncStalledTicket, BackendCommitSlowTicket, HeartbeatsLate, FrequentLeaderChanges];
-
     /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
 
-    private static (IReadOnlyList<RuleFile>, IReadOnlyDictionary<string, RunbookSteps>) Parse(params string[] fileNames)
-    {
-        var parsers = fileNames.Select(name => new RuleFileParser(name, ShippedFiles.ReadTemplate(name))).ToList();
-        var firstSteps = parsers.SelectMany(parser => parser.ReadFirstSteps()).ToDictionary();
-        return ([.. parsers.Select(parser => parser.Parse(firstSteps))], firstSteps);
-    }
+    private static RuleFile Parse(string fileName) => new RuleFileParser(fileName, ShippedFiles.ReadTemplate(fileName)).Parse();
 }
 
 internal static class SeverityExtensions

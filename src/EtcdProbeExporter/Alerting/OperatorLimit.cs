@@ -12,15 +12,22 @@ internal static class OperatorLimit
 {
     public const int MaxBytes = 524_288;
 
-    /// <summary>Returns the size of a rule file without its comments, and with the styles and line width of Go's YAML emitter.</summary>
+    /// <summary>Returns the size of a rule file without comments and aliases, in the styles and line width of Go's YAML emitter.</summary>
     public static int Measure(string ruleFile)
     {
         using var output = new StringWriter { NewLine = "\n" };
         var emitter = new Emitter(output, EmitterSettings.Default.WithBestWidth(80).WithNewLine("\n"));
         var parser = new Parser(new StringReader(ruleFile));
+        var anchored = new Dictionary<AnchorName, Scalar>();
         while (parser.MoveNext())
         {
-            emitter.Emit(parser.Current is Scalar scalar ? Restyle(scalar) : parser.Current!);
+            if (parser.Current is Scalar { Anchor.IsEmpty: false } definition)
+            {
+                anchored[definition.Anchor] = definition;
+            }
+
+            var current = parser.Current is AnchorAlias alias ? anchored[alias.Value] : parser.Current!;
+            emitter.Emit(current is Scalar scalar ? Restyle(scalar) : current);
         }
 
         return Encoding.UTF8.GetByteCount(output.ToString());

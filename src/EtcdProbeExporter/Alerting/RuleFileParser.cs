@@ -1,35 +1,26 @@
-using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Alerting;
 
 /// <summary>Parses a rule template. An invalid template causes an exception.</summary>
-internal sealed partial class RuleFileParser(string fileName, string template)
+internal sealed class RuleFileParser(string fileName, string template)
 {
     private readonly YamlNode _root = Load(template);
 
     /// <summary>The source of the comments, which the YAML model does not keep.</summary>
     private readonly string[] _lines = template.Split('\n');
 
-    /// <summary>Reads the first steps by alert name. They are read first, because the rules of an alert can be in several files.</summary>
-    public IEnumerable<KeyValuePair<string, RunbookSteps>> ReadFirstSteps() =>
-        from ruleGroup in (YamlSequenceNode)_root["groups"]
-        from rule in ((YamlSequenceNode)ruleGroup["rules"]).Cast<YamlMappingNode>()
-        where rule.Children.ContainsKey("first_steps")
-        select KeyValuePair.Create(rule["alert"].ToString(), RunbookSteps.FromYaml((YamlMappingNode)rule["first_steps"]));
-
-    public RuleFile Parse(IReadOnlyDictionary<string, RunbookSteps> firstSteps)
+    public RuleFile Parse()
     {
         var root = ReadMapping(_root, ["groups"]);
-        return new RuleFile(fileName, ReadComment(root), [.. ((YamlSequenceNode)root["groups"]).Select(g => ParseGroup(g, firstSteps))]);
+        return new RuleFile(fileName, ReadComment(root), [.. ((YamlSequenceNode)root["groups"]).Select(ParseGroup)]);
     }
 
-    private RuleGroup ParseGroup(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
+    private RuleGroup ParseGroup(YamlNode node)
     {
         var group = ReadMapping(node, ["name", "rules"]);
-        var rules = ((YamlSequenceNode)group["rules"])
-            .Select(rule => Find(rule, "alert") is null ? ParseRecord(rule) : ParseAlert(rule, firstSteps));
+        var rules = ((YamlSequenceNode)group["rules"]).Select(rule => Find(rule, "alert") is null ? ParseRecord(rule) : ParseAlert(rule));
         return new RuleGroup(group["name"].ToString(), ReadComment(group), [.. rules]);
     }
 
@@ -46,21 +37,20 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         };
     }
 
-    private Alert ParseAlert(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
+    private Alert ParseAlert(YamlNode node)
     {
-        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for", "keep_firing_for", "first_steps");
+        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for", "keep_firing_for", "dashboard");
         var labels = ReadMapping(rule["labels"], ["severity"], "etcd_problem", "stalls");
-        var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
+        var annotations = ReadMapping(rule["annotations"], ["summary", "description"]);
         var name = rule["alert"].ToString();
         var role = Find(rule, "role") ?? "";
         var forDuration = Find(rule, "for");
-        var description = annotations["description"].ToString();
-        var dashboardPath = annotations["dashboard_url"].ToString();
-        var steps = firstSteps.GetValueOrDefault(name) ?? throw CreateError(rule, "missing key first_steps");
         var forKey = forDuration is null ? null : Alert.GetSettingKey(name, role, "for");
-        var parser = new RuleTextParser(name, forKey, steps.GetTextForDescription());
-        var descriptionText = parser.ParseAnnotation(description);
-        var diagnosisAnnotations = GetDiagnosisAnnotations(description, descriptionText);
+        var parser = new RuleTextParser(name, forKey);
+        var description = parser.ParseAnnotation(annotations["description"].ToString());
+        var isAboutCluster = description.Render(_ => "").Contains("$labels.etcd_cluster", StringComparison.Ordinal);
+        var dashboard = Find(rule, "dashboard") ?? (isAboutCluster ? "cluster" : "overview");
+        var dashboardQuery = dashboard == "overview" ? "" : "?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}";
         return new Alert
         {
             Name = name,
@@ -72,14 +62,10 @@ internal sealed partial class RuleFileParser(string fileName, string template)
             Labels = ReadLabels(rule),
             Severity = EnumLabels.Find<Severity>(labels["severity"].ToString()) ?? throw CreateError(labels, "invalid severity"),
             Summary = annotations["summary"].ToString(),
-            Description = descriptionText,
-            DiagnosisAnnotations = [.. diagnosisAnnotations.Select(item => (item.Name, parser.ParseAnnotation(item.Text)))],
-            DescribesDefaultStep = description.Contains("${do_now}", StringComparison.Ordinal)
-                || description.Contains("_step_or_default}", StringComparison.Ordinal),
-            DashboardPath = dashboardPath,
-            DefaultRunbookUrl =
-                parser.ParseAnnotation(diagnosisAnnotations is [] ? "${runbook_url_without_cluster}" : "${default_runbook_url}"),
-            DefaultDashboardUrl = parser.ParseAnnotation("${exporter_url}{{ else }}" + dashboardPath + "{{ end }}"),
+            Description = description,
+            IsAboutCluster = isAboutCluster,
+            DashboardPath = $"/d/etcd-probe-{dashboard}{dashboardQuery}",
+            DefaultRunbookUrl = parser.ParseAnnotation(isAboutCluster ? "${default_runbook_url}" : "${runbook_url_without_cluster}"),
         };
     }
 
@@ -88,17 +74,6 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         var labels = rule.Children.TryGetValue("labels", out var node) ? (YamlMappingNode)node : [];
         return labels.Where(label => label.Key.ToString() != "severity")
             .ToDictionary(label => label.Key.ToString(), label => label.Value.ToString());
-    }
-
-    private static (string Name, string Text)[] GetDiagnosisAnnotations(string description, RuleText parsedDescription)
-    {
-        if (DiagnosedStepRegex().Match(description) is { Success: true } step)
-        {
-            return [("diagnosis", "${diagnosis}"), ("first_step", step.Value + "}{{ end }}")];
-        }
-
-        var namesCluster = parsedDescription.Render(_ => "").Contains("$labels.etcd_cluster", StringComparison.Ordinal);
-        return namesCluster ? [("diagnosis", "${diagnosis}")] : [];
     }
 
     /// <summary>Rejects unknown keys, because they would be missing from the generated rules without any notice.</summary>
@@ -135,10 +110,6 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         yaml.Load(new StringReader(text));
         return yaml.Documents[0].RootNode;
     }
-
-    /// <summary>Matches the start of a placeholder such as <c>${member_step_or_default}</c>, up to the alert's own step.</summary>
-    [GeneratedRegex(@"\$\{\w+_step_or")]
-    private static partial Regex DiagnosedStepRegex();
 
     private static string? Find(YamlNode mapping, string key) =>
         ((YamlMappingNode)mapping).Children.TryGetValue(key, out var value) ? value.ToString() : null;

@@ -43,6 +43,9 @@ internal enum RuleTextPartKind
     /// <summary>The comma-separated labels in the argument, with <c>cluster_labels</c> expanded and duplicates removed.</summary>
     Labels,
 
+    /// <summary>A quoted regular expression that matches exactly the names in a list.</summary>
+    NamePattern,
+
     /// <summary>Matchers in braces, or nothing if there are none.</summary>
     Selector,
 

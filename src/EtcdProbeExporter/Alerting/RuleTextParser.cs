@@ -6,8 +6,7 @@ namespace EtcdProbeExporter.Alerting;
 
 /// <summary>Parses the <c>${...}</c> placeholders in the texts of one rule. <c>Templates/phrases.yml</c> describes them.</summary>
 /// <param name="forKey">The key of the setting for the rule's <c>for</c> duration, or null if the rule has none.</param>
-/// <param name="firstStep">The text for <c>${do_now}</c>, or null for a recording rule.</param>
-internal sealed partial class RuleTextParser(string ruleName, string? forKey = null, string? firstStep = null)
+internal sealed partial class RuleTextParser(string ruleName, string? forKey = null)
 {
     private static readonly Dictionary<string, YamlNode> Phrases = ShippedFiles.ReadYamlTemplate("phrases.yml").ToDictionary();
 
@@ -27,7 +26,6 @@ internal sealed partial class RuleTextParser(string ruleName, string? forKey = n
         "${cluster_matchers}" => [new(RuleTextPartKind.ClusterMatchers, "")],
         "${cluster_values}" => [new(RuleTextPartKind.ClusterValues, "")],
         "${name}" => [new(RuleTextPartKind.Literal, ruleName)],
-        "${do_now}" when firstStep is not null => Parse(firstStep, isAnnotation),
         "${for}" when forKey is not null => [new(RuleTextPartKind.ForInWords, forKey)],
         _ => ResolveName(placeholder[2..^1], isAnnotation),
     };
@@ -54,6 +52,7 @@ internal sealed partial class RuleTextParser(string ruleName, string? forKey = n
             "duration" or "edge" when isAnnotation => [new(RuleTextPartKind.DurationInWords, name)],
             "share" when isAnnotation => [new(RuleTextPartKind.Percentage, name)],
             "duration" or "edge" or "share" or "number" => [new(RuleTextPartKind.Number, name)],
+            "names" => [new(RuleTextPartKind.NamePattern, name)],
             _ => ResolveLabels(name),
         };
     }

@@ -42,6 +42,7 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
             : "expected PromQL label matchers, such as job=\"etcd\",env!=\"test\""),
         ["cluster_labels"] = FromValidator(ValidateClusterLabels, "no reserved labels, such as instance or node"),
         ["label"] = FromValidator(_ => null),
+        ["names"] = FromValidator(_ => null),
         ["object_labels"] = FromValidator(text => KubernetesLabelsRegex().IsMatch(text) ? null
             : "expected Kubernetes labels, such as release=prometheus,team=infra"),
         ["url"] = FromValidator(ValidateUrl),

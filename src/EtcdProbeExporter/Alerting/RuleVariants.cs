@@ -38,16 +38,13 @@ internal static partial class RuleVariants
         ];
     }
 
-    private static string FormatMatcher(string literalOperator, string regexOperator, IReadOnlyList<string> names)
-    {
-        if (names is [var name])
-        {
-            return $"etcd_cluster{literalOperator}{QuotedText.Quote(name)}";
-        }
+    /// <summary>Returns a PromQL string with a regular expression that matches exactly these names.</summary>
+    public static string FormatPattern(IEnumerable<string> names) =>
+        QuotedText.Quote(string.Join('|', names.Select(name => MetacharacterRegex().Replace(name, @"\$0"))));
 
-        var alternatives = names.Select(literal => MetacharacterRegex().Replace(literal, @"\$0"));
-        return $"etcd_cluster{regexOperator}{QuotedText.Quote(string.Join('|', alternatives))}";
-    }
+    private static string FormatMatcher(string literalOperator, string regexOperator, IReadOnlyList<string> names) => names is [var name]
+        ? $"etcd_cluster{literalOperator}{QuotedText.Quote(name)}"
+        : $"etcd_cluster{regexOperator}{FormatPattern(names)}";
 
     /// <summary>Matches what Go's regexp.QuoteMeta escapes. <see cref="Regex.Escape"/> follows the syntax of .NET instead of RE2.</summary>
     [GeneratedRegex(@"[\\.+*?()|\[\]{}^$]")]

@@ -4,49 +4,12 @@ using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>The diagnosis that every alert about a cluster carries. It is a metric label, so it contains no changing figures.</summary>
-/// <param name="Rank">Decides between the diagnoses of several exporters. The highest one is used.</param>
-internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
+/// <summary>The headline that alerts and dashboards show. It is a metric label, so it contains no changing figures.</summary>
+internal static class AlertDiagnosis
 {
-    /// <summary>The rank of evidence about data, which no other diagnosis reaches. The rule etcd:diagnosis:info compares with it.</summary>
-    private const int DataRank = 6;
-
-    /// <summary>
-    /// Returns the diagnosis, or null if nothing fails, is slow or puts data at risk. An old backup or an expiring certificate explains no
-    /// other alert.
-    /// </summary>
-    public static AlertDiagnosis? Create(Diagnosis diagnosis)
-    {
-        if (diagnosis is not { Problem: { Cause: { } cause } problem, ProblemStep: { } step })
-        {
-            return null;
-        }
-
-        return new AlertDiagnosis(string.Join(' ', Describe(problem, cause, diagnosis)), step.Text, GetRank(problem, cause, diagnosis));
-    }
-
-    private static int GetRank(Finding problem, Cause cause, Diagnosis diagnosis)
-    {
-        if (problem.IsAboutData)
-        {
-            return DataRank;
-        }
-
-        // Another exporter's diagnosis of any other fault precedes these.
-        if (cause.IsExporterSide || problem.IsAboutJsonGateway)
-        {
-            return 1;
-        }
-
-        var isCritical = diagnosis.Findings.Any(finding => finding is { IsCriticalFault: true, IsAboutJsonGateway: false });
-        return (isCritical, cause.HasEvidence) switch
-        {
-            (true, true) => 5,
-            (true, false) => 4,
-            (false, true) => 3,
-            (false, false) => 2,
-        };
-    }
+    /// <summary>Returns the headline, or null if nothing fails, is slow or puts data at risk.</summary>
+    public static string? Format(Diagnosis diagnosis) =>
+        diagnosis.Problem is { Cause: { } cause } problem ? string.Join(' ', Describe(problem, cause, diagnosis)) : null;
 
     private static IEnumerable<string> Describe(Finding problem, Cause cause, Diagnosis diagnosis)
     {

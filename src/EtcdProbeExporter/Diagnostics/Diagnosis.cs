@@ -54,7 +54,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// </summary>
     public Finding? Problem { get; init; }
 
-    /// <summary>The step that alerts give while there is a <see cref="Problem"/>.</summary>
+    /// <summary>The step that dashboards show while there is a <see cref="Problem"/>.</summary>
     public FirstStep? ProblemStep { get; init; }
 
     /// <summary>What changed when the problem began, or null if nothing is slow or failing.</summary>

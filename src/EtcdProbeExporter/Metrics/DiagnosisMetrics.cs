@@ -16,21 +16,11 @@ internal static class DiagnosisMetrics
             diagnosis => diagnosis.FirstStep is { } step ? [step.Cause.Name, step.Text] : null)
         .Gauge(
             "etcd_probe_cluster_diagnosis_rank",
-            "Present while requests fail or are slow, or data may differ, "
-                + "labeled with the diagnosis and the first step that alerts about the cluster carry. "
-                + "The value is from 1 to 5, and is higher for a critical problem and for a known cause. "
-                + "It is 6 for evidence that data differs or was lost. "
-                + "If several exporters probe the cluster, the alerts use the highest.",
+            "Present while requests fail or are slow, or data may differ, labeled with the diagnosis and its first step. "
+                + "The value is 6 for evidence that data differs or was lost, and 1 otherwise.",
             ["diagnosis", "first_step"],
-            diagnosis => AlertDiagnosis.Create(diagnosis) is { } alert ? [new(alert.Rank, alert.Text, alert.FirstStep)] : [])
-        .Gauge(
-            "etcd_probe_cluster_diagnosis_explains",
-            "1 for each alert that the diagnosis explains, and that therefore gives its first step. "
-                + "The subject label is the name or the endpoint of a member, or is empty for the whole cluster. "
-                + "Absent while etcd_probe_cluster_diagnosis_rank is.",
-            ["diagnosis", "alert", "subject"],
-            diagnosis => AlertDiagnosis.Create(diagnosis) is { } alert
-                ? ExplainedAlerts.Find(diagnosis).Select(explained => new Sample(1, alert.Text, explained.Alert, explained.Subject))
+            diagnosis => AlertDiagnosis.Format(diagnosis) is { } headline
+                ? [new(diagnosis.Problem!.IsAboutData ? 6 : 1, headline, diagnosis.ProblemStep!.Text)]
                 : [])
         .Gauge(
             "etcd_probe_cluster_exporter_misconfigured",

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
+using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Deploy;
 using EtcdProbeExporter.IntegrationTests.Support;
 
@@ -15,100 +16,79 @@ public sealed class NotificationTemplateTests
 
     [ToolFact("prometheus-alertmanager")]
     [Trait("Run", "quick")]
-    public async Task Alerts_without_a_diagnosis_show_their_summary_and_own_step()
+    public async Task Outage_without_a_diagnosis_or_an_exporter_shows_its_summary_and_the_runbook_command()
     {
-        var alert = CreateAlert("EtcdWalFsyncSlow", "Member m0 is slow. Do now: Reduce I/O.", diagnosis: "", step: "");
-        alert.Annotations["runbook_url"] = "etcd-probe-exporter runbook EtcdWalFsyncSlow";
-        alert.Annotations["dashboard_url"] = "/d/etcd-probe-disk";
+        var alert = CreateAlert("EtcdA", "Writes fail. Do now: Step.", diagnosis: "");
+        alert.Annotations["runbook_url"] = "etcd-probe-exporter runbook EtcdA";
+        alert.Annotations["dashboard_url"] = "";
 
         (await NotifyAsync(alert)).Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: Summary of EtcdWalFsyncSlow. [EtcdWalFsyncSlow in prod]",
-            $"Do now: Reduce I/O.\n\n- EtcdWalFsyncSlow {Since}: Member m0 is slow.\n\n"
-                + "Runbook: etcd-probe-exporter runbook EtcdWalFsyncSlow"));
-    }
-
-    [ToolFact("prometheus-alertmanager")]
-    [Trait("Run", "quick")]
-    public async Task Current_diagnosis_provides_the_title_and_the_step_and_an_unexplained_alert_adds_its_own()
-    {
-        var first = CreateAlert("EtcdA", "First. Do now: Old step.", "Old diagnosis.", "Old step.");
-        var second = CreateAlert("EtcdB", "Second. Do now: New step.", "New diagnosis.", "New step.");
-        var notifications = await NotifyAsync(
-            first with { StartsAt = Start.AddMinutes(-2) },
-            second with { StartsAt = Start.AddMinutes(-1) },
-            CreateAlert("EtcdC", "Third. Do now: Renew the certificate.", "Newest diagnosis.", step: ""));
-
-        notifications.Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: New diagnosis. [EtcdA and others in prod]",
-            "Do now: New step.\n\n- EtcdA (firing since Mar 1 10:40 UTC): First.\n- EtcdB (firing since Mar 1 10:41 UTC): Second.\n"
-                + $"- EtcdC {Since}: Third. Also do: Renew the certificate.\n\n"
-                + "Status page: http://x:10379/\nRunbook: http://x:10379/runbooks/EtcdB"),
-            options => options.Excluding(notification => notification.TitleLink));
+            "etcd prod: Summary of EtcdA. [EtcdA in prod]",
+            $"- EtcdA {Since}: Writes fail.\n  Do now: Step.\n\nRunbook: etcd-probe-exporter runbook EtcdA"));
     }
 
     /// <summary>An alert keeps its last annotations during keep_firing_for.</summary>
     [ToolFact("prometheus-alertmanager")]
     [Trait("Run", "quick")]
-    public async Task New_page_after_a_recovery_does_not_repeat_the_old_diagnosis()
+    public async Task Outage_has_each_step_once_and_the_diagnosis_and_links_of_its_newest_alert()
     {
-        var first = CreateAlert("EtcdA", "First. Do now: Old step.", "Old diagnosis.", "Old step.");
         var notifications = await NotifyAsync(
-            first with { StartsAt = Start.AddMinutes(-2) },
-            CreateAlert("EtcdB", "Second. Do now: Own step.", diagnosis: "", step: ""));
+            CreateAlert("EtcdA", "First. Do now: Shared step.", "Old diagnosis.") with { StartsAt = Start.AddMinutes(-2) },
+            CreateAlert("EtcdB", "Second. Do now: Own step.", "New diagnosis."),
+            CreateAlert("EtcdC", "Third. Do now: Shared step.", "Old diagnosis.") with { StartsAt = Start.AddMinutes(-1) });
 
-        notifications.Values.Should().AllSatisfy(notification =>
-        {
-            notification.Title.Should().Be("etcd prod: Summary of EtcdB. [EtcdA and others in prod]");
-            notification.Text.Should().StartWith("Do now: Own step.").And.NotContain("Old step.");
-        });
+        notifications[NotificationInbox.Slack].TitleLink.Should().Be("http://x:10379/");
+        notifications.Values.Should().AllBeEquivalentTo(new Notification(
+            "etcd prod: New diagnosis. [EtcdA and others in prod]",
+            $"- EtcdA (firing since Mar 1 10:40 UTC): First.\n  Do now: Shared step.\n- EtcdB {Since}: Second.\n  Do now: Own step.\n"
+                + "- EtcdC (firing since Mar 1 10:41 UTC): Third.\n\n"
+                + "Diagnosis: New diagnosis.\nStatus page: http://x:10379/\nRunbook: http://x:10379/runbooks/EtcdB\n"
+                + "In a terminal: etcd-probe-exporter runbook EtcdB"),
+            options => options.Excluding(notification => notification.TitleLink));
     }
 
     /// <summary>The first disk was repaired, and its alert keeps firing. A second one is slow while a member is down.</summary>
     [ToolFact("prometheus-alertmanager")]
     [Trait("Run", "quick")]
-    public async Task Page_about_slowness_takes_neither_an_outdated_diagnosis_nor_one_that_does_not_explain_it()
+    public async Task Title_of_any_other_page_is_the_summary_and_the_member_of_its_newest_alert()
     {
-        var repaired = CreateAlert("EtcdA", "m0 was slow. Do now: Transfer to m1.", "WAL fsync is slow on m0.", "Transfer to m1.");
-        var current = CreateAlert("EtcdB", "m1 was slow. Do now: Own step.", "m2 is down.", step: "");
+        var repaired = CreateAlert("EtcdA", "m0 was slow. Do now: Step.", "WAL fsync is slow on m0.");
+        var current = CreateAlert("EtcdB", "m1 was slow. Do now: Step.", "m2 is down.");
         repaired.Labels["etcd_problem"] = "slowness";
         current.Labels["etcd_problem"] = "slowness";
+        current.Labels["etcd_member"] = "m1";
 
         var notifications = await NotifyAsync(repaired with { StartsAt = Start.AddMinutes(-19) }, current);
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().StartWith("etcd prod: Summary of EtcdB.");
-            notification.Text.Should().StartWith("Do now: Own step.").And.NotContainAny("Transfer", "m2").And.ContainAll(
-                "- EtcdA (firing since Mar 1 10:23 UTC): m0 was slow.", "- EtcdB (firing since Mar 1 10:42 UTC): m1 was slow.");
+            notification.Title.Should().StartWith("etcd prod (m1): Summary of EtcdB.");
+            notification.Text.Should().Contain("Diagnosis: m2 is down.").And.NotContain("slow on m0");
         });
     }
 
-    [ToolFact("prometheus-alertmanager")]
-    [Trait("Run", "quick")]
-    public async Task Page_about_data_shows_the_step_of_each_alert_if_the_diagnosis_explains_none()
+    [HistoryFact("prometheus-alertmanager")]
+    public async Task Template_of_the_previous_release_prints_the_step()
     {
-        var violation = CreateAlert("EtcdConsistencyViolation", "Lost write. Do now: Back up.", "m2 is down.", step: "");
-        var rollback = CreateAlert("EtcdDataRolledBack", "Gone. Do now: Check the volume.", "m2 is down.", step: "");
+        await using var template = new ConfigurationFile(PreviousRelease.ReadFile("rules/etcd.tmpl"));
 
-        var notifications = await NotifyAsync(violation with { StartsAt = Start.AddMinutes(-2) }, rollback);
+        var notifications = await NotifyAsync(
+            example => example.Replace($"{RuleFiles.RulesDirectory}/etcd.tmpl", template.Path, StringComparison.Ordinal),
+            [CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis.")]);
 
-        notifications.Values.Should().AllSatisfy(notification =>
-        {
-            notification.Title.Should().StartWith("etcd prod: Summary of EtcdDataRolledBack.");
-            notification.Text.Should().StartWith("Do now: Check the volume.").And.Contain("Lost write. Also do: Back up.");
-        });
+        notifications.Values.Should().AllSatisfy(notification => notification.Text.Should().StartWith("Do now: Step."));
     }
 
     [ToolFact("prometheus-alertmanager")]
     [Trait("Run", "quick")]
     public async Task Title_names_an_alert_that_still_fires()
     {
-        var first = CreateAlert("EtcdA", "First. Do now: Old step.", diagnosis: "", step: "");
+        var first = CreateAlert("EtcdA", "First. Do now: Old step.", diagnosis: "");
         await using var inbox = await NotificationInbox.StartAsync();
         await using var webhook = await WebhookReceiver.StartAsync();
         await using var alertmanager =
             await AlertmanagerProcess.StartAsync(inbox.Connect(AcceleratedRules.CreateAlertmanagerConfig(webhook.Url)));
-        await PostAsync(alertmanager, first, CreateAlert("EtcdB", "Second. Do now: Step.", diagnosis: "", step: ""));
+        await PostAsync(alertmanager, first, CreateAlert("EtcdB", "Second. Do now: Step.", diagnosis: ""));
         await AwaitTitleAsync("[EtcdA and others in prod]");
 
         await PostAsync(alertmanager, first with { EndsAt = DateTime.UtcNow });
@@ -124,29 +104,10 @@ public sealed class NotificationTemplateTests
 
     [ToolFact("prometheus-alertmanager")]
     [Trait("Run", "quick")]
-    public async Task Slack_title_links_to_the_status_page() =>
-        (await NotifyAsync(CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink
-            .Should().Be("http://x:10379/");
-
-    [ToolFact("prometheus-alertmanager")]
-    [Trait("Run", "quick")]
-    public async Task Alert_that_the_diagnosis_does_not_explain_keeps_its_own_title_and_step()
-    {
-        var notifications = await NotifyAsync(CreateAlert("EtcdCertificateExpiring", "Soon. Do now: Renew it.", "m1 is down.", step: ""));
-
-        notifications.Values.Should().AllSatisfy(notification =>
-        {
-            notification.Title.Should().Be("etcd prod: Summary of EtcdCertificateExpiring. [EtcdCertificateExpiring in prod]");
-            notification.Text.Should().StartWith("Do now: Renew it.");
-        });
-    }
-
-    [ToolFact("prometheus-alertmanager")]
-    [Trait("Run", "quick")]
     public async Task Member_name_stays_text_in_each_format()
     {
         const string Name = "<!channel> &amp; {{ .X }}\r\nBcc: <b>";
-        var alert = CreateAlert("EtcdA", $"{Name} fails. Do now: Stop {Name}.", $"{Name} is down.", $"Stop {Name}.");
+        var alert = CreateAlert("EtcdA", $"{Name} fails. Do now: Stop {Name}.", $"{Name} is down.");
 
         var notifications = await NotifyAsync(alert);
 
@@ -156,7 +117,8 @@ public sealed class NotificationTemplateTests
                 ? "&lt;!channel&gt; &amp;amp; {{ .X }} Bcc: &lt;b&gt;"
                 : "<!channel> &amp; {{ .X }} Bcc: <b>";
             pair.Value.Title.Should().Be($"etcd prod: {shown} is down. [EtcdA in prod]");
-            pair.Value.Text.Should().StartWith($"Do now: Stop {shown}.\n\n- EtcdA {Since}: {shown} fails.\n");
+            pair.Value.Text.Should()
+                .StartWith($"- EtcdA {Since}: {shown} fails.\n  Do now: Stop {shown}.\n\nDiagnosis: {shown} is down.\n");
         });
     }
 
@@ -164,7 +126,7 @@ public sealed class NotificationTemplateTests
     [Trait("Run", "quick")]
     public async Task Test_page_has_no_empty_runbook_line()
     {
-        var alert = CreateAlert("EtcdTestPage", "This is a test.", diagnosis: "", step: "");
+        var alert = CreateAlert("EtcdTestPage", "This is a test.", diagnosis: "");
         alert.Annotations.Remove("runbook_url");
 
         (await NotifyAsync(alert)).Values.Should().AllSatisfy(notification => notification.Text.Should().NotContain("Runbook"));
@@ -185,8 +147,8 @@ public sealed class NotificationTemplateTests
         var receiver = ChartRoutes.GetReceiver(objects, "pages");
         PostedAlert[] alerts =
         [
-            CreateAlert("EtcdA", "<m0> fails. Do now: Stop <m0>.", "<m0> is down.", "Stop <m0>."),
-            CreateAlert("EtcdB", "Second. Do now: Own step.", "<m0> is down.", step: ""),
+            CreateAlert("EtcdA", "<m0> fails. Do now: Stop <m0>.", "<m0> is down."),
+            CreateAlert("EtcdB", "Second. Do now: Own step.", "<m0> is down."),
         ];
 
         var fromChart = await NotifyAsync(UseChartReceivers, alerts);
@@ -219,21 +181,20 @@ public sealed class NotificationTemplateTests
             .Replace("group_wait: 10s", "group_wait: 0s", StringComparison.Ordinal);
         await using var alertmanager = await AlertmanagerProcess.StartAsync(configuration);
 
-        await PostAsync(alertmanager, CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis.", "Step."));
+        await PostAsync(alertmanager, CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis."));
 
         var notifications = await Condition.EventuallyAsync(
             () => Task.FromResult(inbox.Latest), latest => latest.Count == 3, Condition.Deadline, "every channel is notified");
         notifications.Values.Select(notification => notification.Title.Trim()).Should().AllBe(title);
     }
 
-    private static PostedAlert CreateAlert(string name, string description, string diagnosis, string step) => new(
+    private static PostedAlert CreateAlert(string name, string description, string diagnosis) => new(
         new() { ["alertname"] = name, ["severity"] = "critical", ["etcd_problem"] = "outage", ["etcd_cluster"] = "prod" },
         new()
         {
             ["summary"] = $"Summary of {name}.",
             ["description"] = description,
             ["diagnosis"] = diagnosis,
-            ["first_step"] = step,
             ["runbook_url"] = $"http://x:10379/runbooks/{name}",
             ["dashboard_url"] = "http://x:10379/",
         },
@@ -252,7 +213,7 @@ public sealed class NotificationTemplateTests
 
         return await Condition.EventuallyAsync(
             () => Task.FromResult(inbox.Latest),
-            latest => latest.Values.Count(notification => notification.Text.Split("\n- ").Length > alerts.Length) == 3,
+            latest => latest.Values.Count(notification => Regex.Count(notification.Text, "(?m)^- ") == alerts.Length) == 3,
             TimeSpan.FromSeconds(60),
             "every channel lists all alerts");
     }

@@ -11,9 +11,6 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// <summary>Follows a real fault to the Slack, PagerDuty and email notifications of the example configuration.</summary>
 public sealed class NotificationTests(ITestOutputHelper output)
 {
-    /// <summary>Only the alerts for an outage of the whole cluster end their step with this sentence.</summary>
-    private const string DataFirst = " If a page about data is open, follow it first.";
-
     [AlertingFact("strace")]
     public async Task Hung_leader_sends_one_diagnosis_that_names_its_disk()
     {
@@ -29,8 +26,8 @@ public sealed class NotificationTests(ITestOutputHelper output)
         await AssertNotifiedAsync(
             stack,
             inbox,
+            $"etcd default ({leader.Name}): ",
             $"{leader.Name} cannot write its WAL to disk.",
-            $"Check the disk of node 127.0.0.1 (iostat -x, dmesg), which likely blocks the WAL of member {leader.Name}",
             "EtcdDiskStalled",
             "EtcdEndpointWriteStalled");
         stack.Receiver.GetFiring("pager").Where(d => d.Name is "EtcdEndpointWriteStalled" or "EtcdDiskStalled")
@@ -55,16 +52,9 @@ public sealed class NotificationTests(ITestOutputHelper output)
             "the first member is known to be down");
         await stack.Etcd.Members[1].KillAsync();
 
+        const string Diagnosis = "m0 is down. m1 has the same problem. The cluster has lost quorum.";
         await AssertNotifiedAsync(
-            stack,
-            inbox,
-            "m0 is down. m1 has the same problem. The cluster has lost quorum.",
-            "Read the last log lines of member m0",
-            "EtcdQuorumLost",
-            "EtcdClusterWritesFailing",
-            "EtcdNoLeader");
-        inbox.GetLatest("EtcdQuorumLost").Values.Should()
-            .AllSatisfy(notification => notification.Text.Should().Contain(DataFirst));
+            stack, inbox, $"etcd default: {Diagnosis} [", Diagnosis, "EtcdQuorumLost", "EtcdClusterWritesFailing", "EtcdNoLeader");
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdEndpointDown");
 
         stack.Etcd.Members[0].Start();
@@ -75,24 +65,20 @@ public sealed class NotificationTests(ITestOutputHelper output)
     private async Task<AlertingStack> StartAsync(AlertingOptions options) =>
         await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: true), output.WriteLine, options);
 
-    /// <summary>Asserts that every channel and every firing alert carries the same diagnosis and step.</summary>
+    /// <summary>Asserts that every channel and every firing alert carries the same diagnosis, and that no step is repeated.</summary>
     private async Task AssertNotifiedAsync(
-        AlertingStack stack, NotificationInbox inbox, string diagnosis, string step, params string[] alerts)
+        AlertingStack stack, NotificationInbox inbox, string title, string diagnosis, params string[] alerts)
     {
-        var (notifications, firing) = await Condition.EventuallyAsync(
+        var (notifications, _) = await Condition.EventuallyAsync(
             () => Task.FromResult(new Delivery([.. inbox.GetLatest(alerts[0]).Values], stack.Receiver.GetFiring("pager"))),
             seen => seen.Notifications.Count(IsComplete) == 3 && alerts.All(name => seen.Firing.Any(alert => alert.Name == name))
-                && seen.Firing.All(alert => alert.Annotations["diagnosis"] == diagnosis && GetStep(alert).StartsWith(step)),
+                && seen.Firing.All(alert => alert.Annotations["diagnosis"] == diagnosis),
             TimeSpan.FromSeconds(120),
             $"every channel and every alert says \"{diagnosis}\"");
 
         output.WriteLine($"{notifications[0].Title}\n{notifications[0].Text}");
-        firing.Select(alert => GetStep(alert).Replace(DataFirst, "", StringComparison.Ordinal)).Distinct().Should().ContainSingle();
         notifications.Should().AllSatisfy(notification =>
-        {
-            Regex.Count(notification.Text, "Do now:").Should().Be(1);
-            notification.Text.Should().NotContain("Cause not determined");
-        });
+            Regex.Matches(notification.Text, "Do now: .*").Select(step => step.Value).Should().HaveCount(2).And.OnlyHaveUniqueItems());
         foreach (var link in (string[])["Status page", "Runbook"])
         {
             var url = Regex.Match(notifications[0].Text, $"(?m)^{link}: (.*)$").Groups[1].Value;
@@ -100,11 +86,9 @@ public sealed class NotificationTests(ITestOutputHelper output)
         }
 
         bool IsComplete(Notification notification) =>
-            notification.Title.StartsWith($"etcd default: {diagnosis} [", StringComparison.Ordinal)
-            && notification.Text.StartsWith($"Do now: {step}", StringComparison.Ordinal)
-            && alerts.All(name => notification.Text.Contains($"\n- {name} (firing since ", StringComparison.Ordinal));
-
-        static string GetStep(WebhookReceiver.DeliveredAlert alert) => alert.Annotations["description"].Split(" Do now: ")[1];
+            notification.Title.StartsWith(title, StringComparison.Ordinal)
+            && notification.Text.Contains($"\nDiagnosis: {diagnosis}\n", StringComparison.Ordinal)
+            && alerts.All(name => notification.Text.Contains($"- {name} (firing since ", StringComparison.Ordinal));
     }
 
     /// <summary>The latest notification of each channel, and the alerts that fire at that moment.</summary>

@@ -123,15 +123,26 @@ public sealed class ChartRuleSettingsTests
             """,
         "scrape_interval: 1m\nrunbook_url: https://probe.example.com/runbooks/{name}");
 
+    [HelmFact]
+    public void Chart_requires_its_own_clusters_and_the_listed_ones() => AssertSameOutput(
+        """
+        alertmanagerConfig: { enabled: false }
+        config: { clusters: [{ name: 'eu.1 "a"', endpoints: [a:2379] }, { name: us, endpoints: [b:2379] }] }
+        prometheusRule: { watchdog: true, settings: { required_clusters: "events, (x)" } }
+        """,
+        settings: "",
+        required: "events,(x),eu.1 \"a\",us");
+
     private static void AssertSameOutput(string settings) => AssertSameOutput(
         $"{Plain}prometheusRule:\n  watchdog: true\n"
             + (settings.Length == 0 ? "" : $"  settings:\n    {settings.Replace("\n", "\n    ", StringComparison.Ordinal)}"),
         settings);
 
-    private static void AssertSameOutput(string chartValues, string settings)
+    private static void AssertSameOutput(string chartValues, string settings, string required = "prod")
     {
         var errors = new ConfigurationErrors();
-        var files = ShippedFiles.Generate(RuleValuesLoader.Load([], profile: null, ("values.yml", settings), errors));
+        var files = ShippedFiles.Generate(
+            RuleValuesLoader.Load([$"required_clusters={required}"], profile: null, ("values.yml", settings), errors));
         errors.Errors.Select(error => error.ToString()).Should().BeEmpty();
         var objects = Helm.TemplateValues(chartValues);
 

@@ -128,8 +128,6 @@ public sealed class MisconfiguredExporterTests
         var rejected = await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_endpoint_cause_info").Any(cause => cause.Labels["cause"] == "client_certificate_refused"),
             "etcd rejects the new client certificate");
-        rejected.Text.Samples("etcd_probe_cluster_diagnosis_explains").Select(sample => sample.Labels["alert"]).Should()
-            .Contain("EtcdProbeExporterMisconfigured");
         rejected.Text.Samples("etcd_probe_cluster_diagnosis_rank").Single().Labels["first_step"].Should()
             .ContainAll("only at startup", "runbook EtcdCertificateExpiring").And.NotContainEquivalentOf("restart");
         rejected.ClusterMetric("writable").Should().Be(1, "the runbook's manual check relies on the established connection");

@@ -29,12 +29,11 @@ public sealed class UnseenClusterTests
         (await exporter.GetPageAsync("/")).Should().ContainAll(Unknown, "another node").And.NotContainAny(Outage, "Cluster not writable");
         (await exporter.GetPageAsync("/api/v1/status")).Should().MatchRegex("\"writable\": ?null");
 
-        // A total outage looks the same from every node, and must page with the step of the diagnosis.
+        // A total outage looks the same from every node, and must page with a diagnosis.
         scrape.ClusterMetric("success", ("operation", "put")).Should().Be(0);
         scrape.ClusterMetric("writable").Should().Be(0);
         scrape.ClusterMetric("exporter_misconfigured").Should().Be(0);
-        scrape.Text.Samples("etcd_probe_cluster_diagnosis_explains").Select(s => s.Labels["alert"]).Should()
-            .Contain("EtcdClusterWritesFailing");
+        scrape.Text.Samples("etcd_probe_cluster_diagnosis_rank").Should().ContainSingle();
 
         local.Start();
         await exporter.EventuallyAsync(

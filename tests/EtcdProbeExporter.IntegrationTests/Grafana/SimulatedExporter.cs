@@ -128,7 +128,7 @@ internal sealed record SimulatedExporter(string Instance)
         {
             series.Add(Gauge("cluster_incident_info", $"{labels},cause=\"{Cause}\"", 1));
             series.Add(Gauge("cluster_cause_info", $"{labels},cause=\"{Cause}\",first_step=\"Fix it.\"", 1));
-            series.Add(Gauge("cluster_diagnosis_rank", $"{labels},diagnosis=\"{Cause}\",first_step=\"Fix it.\"", IsWritable ? 1 : 5));
+            series.Add(Gauge("cluster_diagnosis_rank", $"{labels},diagnosis=\"{Cause}\",first_step=\"Fix it.\"", 1));
         }
 
         return series;

@@ -62,7 +62,7 @@ public sealed class KubernetesIncidentTests(ITestOutputHelper output)
         Report(page.Annotations["description"]);
         (page.Name, page.Labels["etcd_member"], page.Labels["etcd_endpoint"])
             .Should().Be(("EtcdDiskStalled", hung.Name, hung.Etcd.Endpoint));
-        page.Annotations["description"].Should().ContainAll($"member {hung.Name}", "\"Move the clients\" in the runbook Platforms");
+        page.Annotations["description"].Should().ContainAll(hung.Name, "\"Mitigation\" in the runbook EtcdDiskStalled");
         kubelets[hung].GetRenewalsSince(hungAt).Should().OnlyContain(renewal => !renewal.Succeeded);
 
         IEnumerable<WebhookReceiver.DeliveredAlert> GetStallPages() =>

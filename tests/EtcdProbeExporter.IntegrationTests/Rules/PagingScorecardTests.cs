@@ -10,9 +10,9 @@ using FluentAssertions.Execution;
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>
-/// Replays recordings of real clusters through the rules, to check that every outage pages on time with a safe step, and that nothing else
-/// pages. eng/record-scenarios.sh makes the recordings. The exporter generates the rules, so EXPORTER_PROGRAM selects those of another
-/// release. The test output lists the alerts of each deployment.
+/// Replays recordings of real clusters through the rules, to check that every outage pages on time, and that nothing else pages.
+/// eng/record-scenarios.sh makes the recordings. The exporter generates the rules, so EXPORTER_PROGRAM selects those of another release.
+/// The test output lists the alerts of each deployment.
 /// </summary>
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
@@ -24,7 +24,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         QuickRows.Mark(ScorecardRow.All.Select(row => row.Scenario), "two-killed", "three-return-empty");
 
     public static TheoryData<string> Outages { get; } =
-        [.. ScorecardRow.All.Where(row => row.PagesInPreviousRelease).Select(row => row.Scenario)];
+        [.. ScorecardRow.All.Where(row => row.Page is not null).Select(row => row.Scenario)];
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(PartlyQuickScenarios))]
@@ -188,7 +188,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
             await File.WriteAllTextAsync(Path.Combine(_directory.FullName, name), content);
         }
 
-        foreach (var recording in LoadForPreviousRelease(row))
+        foreach (var recording in TestEffort.IsExhaustive ? row.LoadWithHistories() : [row.Load()])
         {
             var series = Deployment.OneExporter.SelectSeries(recording).ToList();
             var rules = RecordingReplay.GetFullRules(_directory.FullName);
@@ -196,15 +196,11 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
             var previous = FindFirstPage(await RecordingReplay.RunAsync(series, recording.Duration, rules, recording.History));
 
             output.WriteLine($"the previous release pages after {FormatSlowest([previous])}");
-            if (row.Page is not null && previous is not null)
+            (previous?.TotalSeconds <= (row.Page?.DeadlineSeconds ?? int.MaxValue)).Should().Be(row.Page is not null);
+            if (previous is not null)
             {
                 var current = await ReplayAsync(recording, [Deployment.OneExporter]);
                 FindFirstPage(current[Deployment.OneExporter]).Should().BeLessThanOrEqualTo(previous.Value);
-            }
-
-            if (recording.History == TimeSpan.Zero || row.PreviousReleaseNeedsHistory)
-            {
-                (previous?.TotalSeconds <= (row.Page?.DeadlineSeconds ?? int.MaxValue)).Should().Be(row.PagesInPreviousRelease);
             }
         }
     }
@@ -220,16 +216,6 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     }
 
     public void Dispose() => _directory.Delete(recursive: true);
-
-    private static IReadOnlyList<Recording> LoadForPreviousRelease(ScorecardRow row)
-    {
-        if (row.PreviousReleaseNeedsHistory)
-        {
-            return [BusyHistory.Add(row.Load())];
-        }
-
-        return TestEffort.IsExhaustive ? row.LoadWithHistories() : [row.Load()];
-    }
 
     private static IReadOnlyList<Deployment> SelectOtherDeployments(ScorecardRow row)
     {
@@ -277,7 +263,6 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         pages.Should().Contain(page => page.After <= deadline).And.OnlyContain(page => page.After > TimeSpan.Zero);
         var namedDeadline = TimeSpan.FromSeconds(row.Page.DeadlineSeconds) + Recording.ScrapeInterval;
         pages.Should().Contain(page => page.Name == row.MinimalPage && page.After <= namedDeadline);
-        pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
     }
 
     private static Task<IReadOnlyList<FiredAlert>> ReplayMinimalRulesAsync(Recording recording)
@@ -327,17 +312,9 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         }
 
         var deadline = TimeSpan.FromSeconds(required.DeadlineSeconds) + deployment.Delay;
-        var onTime = pages.FindAll(page => page.Name == required.Alert && page.After <= deadline);
-        onTime.Should().NotBeEmpty($"{required.Alert} must page within {deadline.TotalSeconds}s with {deployment.Name}");
-        onTime.Select(page => page.Steps[0]).Where(step => !Regex.IsMatch(step, required.MustSay)).Should()
-            .BeEmpty($"the step must say \"{required.MustSay}\" with {deployment.Name}");
-        pages.SelectMany(page => page.Steps).Where(step => Regex.IsMatch(step, required.MustNeverSay) || IsOnlyWaiting(step)).Should()
-            .BeEmpty($"no page may give such a step with {deployment.Name}");
+        pages.FindAll(page => page.Name == required.Alert && page.After <= deadline).Should()
+            .NotBeEmpty($"{required.Alert} must page within {deadline.TotalSeconds}s with {deployment.Name}");
         return pages;
-
-        // Every step for an outage ends with the sentence about data, which does not say when to stop waiting.
-        static bool IsOnlyWaiting(string step) =>
-            step.StartsWith("Wait", StringComparison.Ordinal) && !Regex.IsMatch(step, " If (?!a page about data)");
     }
 
     private async Task<string[]> GetRulesAsync(Deployment deployment)

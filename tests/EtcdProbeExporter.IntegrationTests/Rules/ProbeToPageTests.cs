@@ -45,19 +45,36 @@ public sealed class ProbeToPageTests
         AssertRow(scenario, $"| {string.Join(" | ", cells)} |");
     }
 
-    /// <summary>If a rule no longer finds the exporter's step, it falls back to its own without an error.</summary>
+    /// <summary>If the rules no longer find the exporter's diagnosis, the annotation is empty without an error.</summary>
     [ToolTheory(Tools.NewestPromtool)]
-    [InlineData("disk-stalls-every-minute", "EtcdWalFsyncSlow", "pinned to member m0")]
-    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "blocks the WAL of member m0")]
-    [InlineData("two-members-killed", "EtcdQuorumLost", "log lines of member m0")]
-    public async Task Page_has_the_step_that_the_exporter_diagnosed(string scenario, string alert, string step)
+    [InlineData("disk-stalls-every-minute", "EtcdWalFsyncSlow", "*fsync*m0*")]
+    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "m0 cannot write its WAL to disk.")]
+    [InlineData("two-members-killed", "EtcdQuorumLost", "m0 is down. m2 has the same problem. The cluster has lost quorum.")]
+    public async Task Page_has_the_diagnosis_of_the_exporter(string scenario, string alert, string diagnosis)
     {
         var recording = await ScrapeReplay.RunAsync(InputRecording.Load(scenario));
         var rules = RecordingReplay.GetFullRules(RuleFiles.RulesDirectory);
 
         var alerts = await RecordingReplay.RunAsync(recording.Series, recording.Duration, rules);
 
-        alerts.Single(fired => fired.Pages && fired.Name == alert).Steps[0].Should().Contain(step);
+        alerts.Single(fired => fired.Pages && fired.Name == alert).FirstDiagnosis.Should().Match(diagnosis);
+    }
+
+    [HistoryTheory(Tools.NewestPromtool)]
+    [InlineData("disk-stalls-every-minute")]
+    [InlineData("two-members-killed")]
+    [InlineData("quota-exceeded")]
+    public async Task Rules_of_the_previous_release_page_alike_for_the_metrics_of_today(string scenario)
+    {
+        var recording = await ScrapeReplay.RunAsync(InputRecording.Load(scenario));
+        var groups = PreviousRelease.ReadRules().OrderBy(file => file.Name, StringComparer.Ordinal)
+            .Select(file => file.Content.Split("\ngroups:")[1]);
+        await using var previous = new ConfigurationFile("groups:" + string.Concat(groups));
+
+        var pages = FormatPages(await RecordingReplay.RunAsync(recording.Series, recording.Duration, [previous.Path]));
+
+        pages.Should().NotBeEmpty();
+        File.ReadLines(TablePath).Should().ContainMatch($"| {scenario} | *s | {pages} | *");
     }
 
     /// <summary>promtool lists only firing alerts, and many recordings end while theirs are pending. This rule fires for both.</summary>

@@ -48,6 +48,10 @@ internal static class RecordingEdits
     public static IEnumerable<RecordedSeries> Postpone(this IEnumerable<RecordedSeries> recorded, int scrapes) =>
         recorded.Select(series => series with { Values = [.. Enumerable.Repeat(NoSample, scrapes), .. series.Values] });
 
+    /// <summary>Repeats the last value for three minutes, for a page that fires after the end of the recording.</summary>
+    public static RecordedSeries Prolong(this RecordedSeries series) =>
+        series with { Values = [.. series.Values, .. Enumerable.Repeat(series.Values[^1], 12)] };
+
     public static IEnumerable<RecordedSeries> WithTeam(this IEnumerable<RecordedSeries> recorded, string team) =>
         recorded.Select(series => series.Replace("{job=", $"{{team=\"{team}\",job="));
 

@@ -69,14 +69,14 @@ internal static partial class RecordingReplay
         .. from evaluation in EvaluationRegex().Matches(output)
            from alert in AlertRegex().Matches(evaluation.Groups["alerts"].Value)
            let labels = ParseLabels(alert.Groups["labels"].Value)
-           let description = ParseLabels(alert.Groups["annotations"].Value)["description"]
-           group (After: ParseTime(evaluation) - faultAt, Description: description)
+           group (After: ParseTime(evaluation) - faultAt, Annotations: ParseLabels(alert.Groups["annotations"].Value))
                by (Name: labels["alertname"], Pages: labels["severity"] == "critical", Team: labels.GetValueOrDefault("team")) into firing
            select new FiredAlert(firing.Key.Name, firing.Key.Pages, firing.Min(seen => seen.After))
            {
                Team = firing.Key.Team,
                FiringAt = [.. firing.Select(seen => seen.After)],
-               Descriptions = [.. firing.OrderBy(seen => seen.After).Select(seen => seen.Description).Distinct()],
+               Descriptions = [.. firing.OrderBy(seen => seen.After).Select(seen => seen.Annotations["description"]).Distinct()],
+               FirstDiagnosis = firing.MinBy(seen => seen.After).Annotations.GetValueOrDefault("diagnosis"),
            },
     ];
 
@@ -147,7 +147,7 @@ internal sealed record FiredAlert(string Name, bool Pages, TimeSpan After)
     /// <summary>Each description that the alert had, in the order in which they first appeared.</summary>
     public IReadOnlyList<string> Descriptions { get; init; } = [];
 
-    public IReadOnlyList<string> Steps => [.. Descriptions.Select(description => description.Split(" Do now: ")[^1]).Distinct()];
+    public string? FirstDiagnosis { get; init; }
 
     public override string ToString() => $"{Name} {(Pages ? "paged" : "warned")} after {After.TotalSeconds}s {Team}".TrimEnd();
 }

@@ -11,7 +11,7 @@ internal static partial class RuleTestSplitter
         var parts = TestStartRegex().Split(File.ReadAllText(testFile));
         var ruleFiles = RuleFilesRegex().Match(parts[0]);
         var rules = string.Concat(ruleFiles.Groups[1].Value.Split(", ")
-            .Select(file => File.ReadAllText(Path.Combine(Promtool.TestsDirectory, file)).Split("\ngroups:")[1]));
+            .Select(file => ResolveAliases(File.ReadAllText(Path.Combine(Promtool.TestsDirectory, file))).Split("\ngroups:")[1]));
         return [.. parts.Skip(1).Select((test, i) =>
         {
             var path = Path.Combine(directory, $"{i}.test.yml");
@@ -20,6 +20,10 @@ internal static partial class RuleTestSplitter
             return path;
         })];
     }
+
+    /// <summary>The rule that defines an anchor may be dropped.</summary>
+    private static string ResolveAliases(string rules) => AnchorRegex().Matches(rules).Aggregate(rules, (text, anchor) =>
+        text.Replace($"*{anchor.Groups["name"]}\n", anchor.Groups["text"].Value, StringComparison.Ordinal));
 
     /// <summary>
     /// Keeps the rules that the test names, and those that they name in turn. If any of them reads alerts without naming them, keeps all.
@@ -44,6 +48,9 @@ internal static partial class RuleTestSplitter
 
     [GeneratedRegex(@"\\(u[0-9A-F]{4}|n)")]
     private static partial Regex EscapeRegex();
+
+    [GeneratedRegex(@": &(?<name>\w+) (?<text>>-\n(?: {8}.*\n)+)")]
+    private static partial Regex AnchorRegex();
 
     [GeneratedRegex("(?m)^(?=  - name: )")]
     private static partial Regex TestStartRegex();

@@ -10,18 +10,22 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     public const string StallWarning = "EtcdWalFsyncStalled";
     public const string TimeoutWarning = "EtcdClusterWritesTimedOut";
 
-    private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
     private const string AnyAlert = ".";
     private const string DiskAlert = "Fsync|Commit|Disk";
-    private const string DisruptsMember = @"(^|\. )(Stop|Restart|Replace) member";
 
-    private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60, "disk", "^(Start|Restart|Replace|Wait)");
-    private static readonly RequiredPage SlowDisk = new("EtcdWalFsyncSlow", 150, "Reduce other I/O", ChangesMember);
-    private static readonly RequiredPage NotMonitored = new("EtcdClusterNotMonitored", 195, "Check etcd first", ChangesMember);
-    private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 45, "log output|log lines|Start member|disk", DisruptsMember);
-    private static readonly RequiredPage NewConnectionsFail = new("EtcdClusterWritesFailing", 150, "new connections", ChangesMember);
-    private static readonly RequiredPage WritesStall = new("EtcdEndpointWriteStalled", 180, "disk", ChangesMember);
-    private static readonly RequiredPage RolledBack = new("EtcdDataRolledBack", 45, "volume is mounted", ChangesMember);
+    private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60);
+    private static readonly RequiredPage SlowDisk = new("EtcdWalFsyncSlow", 150);
+    private static readonly RequiredPage NotMonitored = new("EtcdClusterNotMonitored", 195);
+    private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 45);
+    private static readonly RequiredPage NewConnectionsFail = new("EtcdClusterWritesFailing", 150);
+    private static readonly RequiredPage WritesStall = new("EtcdEndpointWriteStalled", 180);
+    private static readonly RequiredPage RolledBack = new("EtcdDataRolledBack", 45);
+
+    private static readonly Dictionary<Deployment, RequiredPage?> UnmonitoredExceptions = new()
+    {
+        [Deployment.WithoutStalenessMarkers] = NotMonitored with { DeadlineSeconds = 495 }, // The cluster stays visible for five minutes.
+        [Deployment.SharedName] = null, // The other cluster's exporter still reports the name.
+    };
 
     public static IReadOnlyList<ScorecardRow> All { get; } =
     [
@@ -34,7 +38,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new(
             "slow-disks",
             "fdatasync takes 8s on the leader and 1s on both followers",
-            new("EtcdClusterReadsFailing", 45, "disk", ChangesMember)),
+            new("EtcdClusterReadsFailing", 45)),
         new("slow-follower-disk", "fdatasync takes 1.2s on one follower", SlowDisk)
         {
             MustNotFire = "EtcdLargePacketsLost",
@@ -49,7 +53,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new(
             "shared-disk-keeps-stalling",
             "A disk that all members share stalls for 2s to 3s about every 20s",
-            SlowDisk with { DeadlineSeconds = 195, MustSay = "disk" })
+            SlowDisk with { DeadlineSeconds = 195 })
         {
             MustNotFire = StallWarning,
             NeedsMemberMetrics = true,
@@ -58,31 +62,31 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new(
             "shared-disk-stalls-three-times",
             "A disk that all members share stalls for 15s three times, four minutes apart",
-            new(StallWarning, 525, "disk", ChangesMember))
+            new(StallWarning, 525))
         {
             WarningExceptions = { [Deployment.WithoutMemberMetrics] = TimeoutWarning },
             Exceptions = { [Deployment.WithoutMemberMetrics] = null },
         },
 
         // An exporter that probes one member cannot count the others, or compare their data.
-        new("two-frozen", "Two of three members are frozen", new("EtcdQuorumLost", 45, "log output", DisruptsMember))
+        new("two-frozen", "Two of three members are frozen", new("EtcdQuorumLost", 45))
         {
             MustNotFire = "EtcdEndpointNoLeader",
             Exceptions = { [Deployment.Sidecars] = WritesFail },
         },
-        new("two-killed", "Two of three members are killed", new("EtcdQuorumLost", 45, "Start (a )?member", DisruptsMember))
+        new("two-killed", "Two of three members are killed", new("EtcdQuorumLost", 45))
         {
             MustNotFire = "EtcdEndpointNoLeader",
             Exceptions = { [Deployment.Sidecars] = WritesFail },
         },
-        new("split-brain", "A member restarts as a separate cluster", new("EtcdSplitBrain", 30, "clients", ChangesMember))
+        new("split-brain", "A member restarts as a separate cluster", new("EtcdSplitBrain", 30))
         {
             Exceptions = { [Deployment.Sidecars] = null },
         },
         new(
             "revision-bumped-then-stopped",
             "A restore bumps the revision of one member, which then stops",
-            new("EtcdConsistencyViolation", 30, "Back up every", ChangesMember))
+            new("EtcdConsistencyViolation", 30))
         {
             Exceptions = { [Deployment.Sidecars] = null },
         },
@@ -98,14 +102,8 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             MustNotFire = "^(?!EtcdDataRolledBack)",
         },
-        new(
-            "single-member-keeps-crashing",
-            "A single member is down for 15s of every 35s",
-            new("EtcdWriteErrorBudgetBurn", 255, "report|log", DisruptsMember))
-        {
-            PreviousReleaseNeedsHistory = true,
-        },
-        new("no-space", "The database reaches its quota", new("EtcdAlarmNoSpace", 30, "database", ChangesMember)),
+        new("single-member-keeps-crashing", "A single member is down for 15s of every 35s", new("EtcdWriteErrorBudgetBurn", 255)),
+        new("no-space", "The database reaches its quota", new("EtcdAlarmNoSpace", 30)),
         new("hung-disk-during-defragmentation", "A defragmenting follower's disk hangs", HungDisk with { DeadlineSeconds = 150 })
         {
             Exceptions = { [Deployment.WithoutMemberMetrics] = WritesStall },
@@ -113,12 +111,12 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new(
             "long-leader-defragmentation",
             "A defragmentation blocks the leader for 4 minutes",
-            new("EtcdLeaseFailing", 150, "disk|leader", ChangesMember)),
+            new("EtcdLeaseFailing", 150)),
         new("backend-blocked-repeatedly", "A follower's backend is blocked for 80s of every 90s", WritesStall),
         new(
             "follower-partitioned-without-status",
             "A follower of five is cut from its peers, and the exporter may not call Status",
-            new("EtcdEndpointNoLeader", 75, "peer connection", ChangesMember))
+            new("EtcdEndpointNoLeader", 75))
         {
             OtherPages = [],
             MustWarn = "EtcdEndpointDown",
@@ -126,10 +124,10 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new(
             "large-peer-packets-dropped",
             "A follower's large peer packets are dropped",
-            WritesStall with { DeadlineSeconds = 90, MustSay = "peer network" })
+            WritesStall with { DeadlineSeconds = 90 })
         {
             MustNotFire = DiskAlert,
-            Exceptions = { [Deployment.WithoutMemberMetrics] = new("EtcdEndpointNoLeader", 90, "peer connection", ChangesMember) },
+            Exceptions = { [Deployment.WithoutMemberMetrics] = new("EtcdEndpointNoLeader", 90) },
         },
         new(
             "new-connections-dropped",
@@ -143,29 +141,25 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("exporters-die", "All exporters die, and the members' metrics stop with them", NotMonitored)
         {
             Recording = "calm",
-            Edit = series => [series.FailScrapes()],
+            Edit = series => [series.Prolong().FailScrapes()],
+            Exceptions = UnmonitoredExceptions,
         },
         new("exporters-cannot-start", "All exporters are replaced by ones that cannot start", NotMonitored)
         {
             Recording = "calm",
-            Edit = series => series.IsMember ? [series.FailScrapes()] : series.ReplaceWithFailingTarget(),
-            Exceptions = { [Deployment.WithoutStalenessMarkers] = NotMonitored with { DeadlineSeconds = 345 } },
+            Edit = series => series.IsMember ? [series.FailScrapes()] : series.Prolong().ReplaceWithFailingTarget(),
+            Exceptions = UnmonitoredExceptions,
         },
         new("exporters-vanish", "The targets of all exporters vanish from the scrape job", NotMonitored)
         {
             Recording = "calm",
-            Edit = series => [series.RemoveTarget()],
-            PagesInPreviousRelease = false,
-            Exceptions =
-            {
-                [Deployment.WithoutStalenessMarkers] = NotMonitored with { DeadlineSeconds = 345 },
-                [Deployment.SharedName] = null, // The other cluster's exporter remains.
-            },
+            Edit = series => [series.Prolong().RemoveTarget()],
+            Exceptions = UnmonitoredExceptions,
         },
         new(
             "role-revoked",
             "The exporter's user loses its role",
-            new("EtcdProbeExporterMisconfigured", 45, "grant-permission .*/etcd-probe/", ChangesMember))
+            new("EtcdProbeExporterMisconfigured", 45))
         {
             MustNotFire = "EtcdCluster|EtcdEndpoint|EtcdQuorumLost|EtcdNoLeader|EtcdFaultToleranceExhausted|BudgetBurn",
             MinimalPage = "EtcdClusterReadsFailing", // The minimal rules cannot tell a denied user from failing reads.
@@ -194,11 +188,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("hiccup-and-transfer", "All disks stall for 3s once, and the leadership is transferred") { MustNotFire = AnyAlert },
         new("cloud-volumes", "One fsync on each cloud volume takes 1s to 2s, every one to four minutes") { MustNotFire = AnyAlert },
         new("nightly-backup", "A backup to the leader's disk prolongs fsyncs to up to 600 ms for 40s") { MustNotFire = DiskAlert },
-        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots")
-        {
-            MustNotFire = DiskAlert,
-            PreviousReleaseNeedsHistory = true,
-        },
+        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots") { MustNotFire = DiskAlert },
         new("commits-below-threshold", "Every backend commit takes 140 ms"),
         new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },
@@ -246,9 +236,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>Whether the scenario is about a disk. Such a row must also hold after a <see cref="BusyHistory"/>.</summary>
     public bool IsAboutDisk => Regex.IsMatch(Description, "disk|fsync|fdatasync|backend");
 
-    /// <summary>Whether the previous release is compared after that history. Its budgets need fewer bad writes in the first hour.</summary>
-    public bool PreviousReleaseNeedsHistory { get; init; }
-
     /// <summary>Whether only the latency budget pages without the members' metrics, at a time that depends on the history.</summary>
     public bool NeedsMemberMetrics { get; init; }
 
@@ -261,9 +248,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>The alert that must page with rules/minimal.yml.</summary>
     public string? MinimalPage { get; init; } = Page?.Alert;
 
-    /// <summary>Whether the scenario also pages with the rules, and with the exporter, of the previous release.</summary>
-    public bool PagesInPreviousRelease { get; init; } = Page is not null;
-
     public string? MustWarn { get; init; }
 
     public TimeSpan WarningDeadline { get; init; } = TimeSpan.MaxValue;
@@ -275,7 +259,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     public string MustNotFire { get; init; } = "^$";
 
     /// <summary>The page, or null for none, in each deployment that lacks the evidence for <see cref="Page"/>.</summary>
-    public Dictionary<Deployment, RequiredPage?> Exceptions { get; } = [];
+    public Dictionary<Deployment, RequiredPage?> Exceptions { get; init; } = [];
 
     public static ScorecardRow Get(string scenario) => All.Single(row => row.Scenario == scenario);
 
@@ -286,6 +270,4 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 }
 
 /// <param name="Alert">The critical alert that must fire by the deadline.</param>
-/// <param name="MustSay">A regular expression that its first step must match.</param>
-/// <param name="MustNeverSay">A regular expression that no step of any page in the scenario may match.</param>
-internal sealed record RequiredPage(string Alert, int DeadlineSeconds, string MustSay, string MustNeverSay);
+internal sealed record RequiredPage(string Alert, int DeadlineSeconds);

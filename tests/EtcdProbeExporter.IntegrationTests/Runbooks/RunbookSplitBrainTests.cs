@@ -32,8 +32,7 @@ public sealed class RunbookSplitBrainTests
         await Condition.EventuallyAsync(
             exporter.ScrapeAsync,
             scrape => scrape.Value("etcd_probe_cluster_split_brain", ("state", "confirmed")) == 1
-                && scrape.Samples("etcd_probe_cluster_diagnosis_explains")
-                    .Any(sample => sample.Has(("alert", "EtcdSplitBrain"), ("subject", "")) && sample.Labels["diagnosis"].Contains("m3")),
+                && scrape.Samples("etcd_probe_cluster_diagnosis_rank").Any(sample => sample.Labels["diagnosis"].Contains("m3")),
             Condition.Deadline,
             "the page fires, and carries the diagnosis that names the member");
         var section = await exporter.FollowStepAsync("was reassigned");

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Tests.Diagnostics;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
@@ -10,11 +11,10 @@ public sealed class ClientAdviceTests
 
     private static readonly string[] AlertsAboutData = ["EtcdSplitBrain", "EtcdDataRolledBack", "EtcdMemberListMismatch"];
 
-    private static IEnumerable<(string Alert, string Text)> Steps =>
+    internal static IEnumerable<(string Alert, string Text)> Steps =>
     [
-        .. AlertCatalog.FirstSteps.SelectMany(alert => alert.Value.Steps.Select(step => (alert.Key, SectionReference.Expand(step.Text)))),
-        .. RuleFiles.Alerts.Concat(RuleFiles.MinimalAlerts)
-            .Select(rule => (rule.Alert, rule.Annotations["description"].Split(" Do now: ")[^1])),
+        .. CauseDefinitionTests.Definitions.Select(cause => (cause.Alert.Name, SectionReference.Expand(cause.StepTemplate))),
+        .. RuleFiles.Alerts.Concat(RuleFiles.MinimalAlerts).Select(rule => (rule.Alert, rule.Step)),
     ];
 
     [Fact]
@@ -29,9 +29,9 @@ public sealed class ClientAdviceTests
         .Should().NotBeEmpty().And.NotContain(step => Regex.IsMatch(step.Text, "spared")));
 
     [Theory]
-    [InlineData("EtcdDatabaseQuotaLow")]
-    [InlineData("EtcdDatabaseFillingUp")]
-    [InlineData("EtcdAlarmNoSpace")]
-    public void Default_step_about_space_leads_to_a_writer_that_refills_the_database(string alert) =>
-        RunbookSteps.ForAlert(alert).DefaultText.Should().Contain("db-usage");
+    [InlineData("quota_low")]
+    [InlineData("filling_up")]
+    [InlineData("no_space")]
+    public void Default_step_about_space_leads_to_a_writer_that_refills_the_database(string name) =>
+        CauseDefinitionTests.Definitions.First(cause => cause.Name == name).StepTemplate.Should().Contain("db-usage");
 }

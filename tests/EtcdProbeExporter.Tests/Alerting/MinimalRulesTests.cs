@@ -8,6 +8,7 @@ public sealed class MinimalRulesTests
     private static readonly List<RuleFiles.Rule> AllRules = [.. RuleFiles.ReadFile(RuleFiles.MinimalRulesPath)];
     private static readonly List<RuleFiles.Rule> Minimal = [.. RuleFiles.MinimalAlerts];
 
+    /// <summary>The minimal EtcdClusterNotMonitored watches a job instead of a cluster, so its condition differs.</summary>
     [Fact]
     public void Every_rule_has_the_name_labels_duration_and_thresholds_of_a_default_rule() =>
         Minimal.Should().NotBeEmpty().And.AllSatisfy(rule => RuleFiles.Alerts.Should().Contain(
@@ -16,7 +17,7 @@ public sealed class MinimalRulesTests
                 && full.Labels["etcd_problem"] == rule.Labels["etcd_problem"]
                 && full.For == rule.For
                 && full.KeepFiringFor == (rule.KeepFiringFor == "" ? "2m" : rule.KeepFiringFor)
-                && GetThresholds(rule).IsSubsetOf(GetThresholdsWithRecordedSeries(full)),
+                && (rule.Alert == "EtcdClusterNotMonitored" || GetThresholds(rule).IsSubsetOf(GetThresholdsWithRecordedSeries(full))),
             "{0} must match a default rule",
             rule.Alert));
 
@@ -24,21 +25,22 @@ public sealed class MinimalRulesTests
     public void Rules_use_only_metrics_that_the_full_set_uses() =>
         AllRules.SelectMany(GetMetrics).Should().NotBeEmpty().And.BeSubsetOf(RuleFiles.ReadAll().SelectMany(GetMetrics));
 
-    /// <summary>The full set also sets the node label, with one recording rule and in the first and the last line of each alert.</summary>
+    /// <summary>The full set also sets the node label, in the first and the last line of an expression.</summary>
     [Fact]
     public void Disk_rules_have_the_expressions_of_the_full_set()
     {
         var full = RuleFiles.ReadAll()
             .Where(rule => rule.Group is "etcd-server" or "etcd-server-scrapes")
-            .Where(rule => rule.Record != "instance:etcd_node:info" && rule.Alert != "EtcdProbeBucketsMissing");
+            .Where(rule => rule.Alert != "EtcdProbeBucketsMissing");
 
-        AllRules.Where(rule => rule.Group != "etcd-minimal-probes").Select(Describe).Should().NotBeEmpty().And.Equal(full.Select(Describe));
+        AllRules.Where(rule => rule.Group != "etcd-minimal-probes").Select(Describe).Should().NotBeEmpty()
+            .And.BeEquivalentTo(full.Select(Describe));
 
         static string Describe(RuleFiles.Rule rule)
         {
             var lines = rule.Expression.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-            var condition = lines[0] == "max without (found_node) (label_join((" ? lines[1..^1] : lines;
-            return $"{rule.Record}{rule.Alert} {rule.For}: {string.Join(' ', condition)}";
+            var condition = lines[0] == "label_replace(label_join(" ? lines[1..^1] : lines;
+            return $"{rule.Record}{rule.Alert} {rule.For}: {string.Join(' ', condition).TrimEnd(',')}";
         }
     }
 
@@ -49,25 +51,16 @@ public sealed class MinimalRulesTests
         rule.Annotations.Values.Should().NotContainMatch("*query*");
     });
 
-    /// <summary>The notification template splits the description there.</summary>
+    /// <summary>The minimal EtcdMemberListMismatch has only one kind, and so a more specific step.</summary>
     [Fact]
-    public void Every_rule_has_a_step_and_names_its_runbook() => Minimal.Should().AllSatisfy(rule =>
+    public void Every_alert_has_the_step_of_the_full_set_and_names_its_runbook() => Minimal.Should().AllSatisfy(rule =>
     {
-        rule.Annotations["description"].Should().Contain(" Do now: ");
         rule.Annotations["runbook_url"].Should().Be($"etcd-probe-exporter runbook {rule.Alert}");
+        if (rule.Alert != "EtcdMemberListMismatch")
+        {
+            rule.Step.Should().Be(RuleFiles.Alerts.First(full => full.Alert == rule.Alert).Step);
+        }
     });
-
-    [Theory]
-    [InlineData("EtcdWalFsyncSlow")]
-    [InlineData("EtcdBackendCommitSlow")]
-    public void Slow_disk_has_the_step_of_the_full_set(string alert)
-    {
-        var step = Minimal.Where(rule => rule.Alert == alert).Select(rule => rule.Annotations["description"].Split(" Do now: ")[1])
-            .Distinct().Should().ContainSingle().Which;
-
-        RuleFiles.Alerts.Where(rule => rule.Alert == alert).Should().HaveCount(2)
-            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Contain(step));
-    }
 
     /// <summary>Returns the numbers that an expression compares with, such as "0.5".</summary>
     private static HashSet<string> GetThresholds(RuleFiles.Rule rule) =>

@@ -57,9 +57,9 @@ public sealed class MissingPlaceholderTests
             .Select(grouping => grouping.Value)
             .Where(grouping => !Regex.IsMatch(grouping, "^(without|ignoring)|region")); // The first two keep the other cluster labels.
 
-        // The templates explain why these four ranges do not grow.
-        var ranges = Regex.Matches(code, @"(?!\[1m\] offset 150s)\[\w+\]").Select(range => range.Value)
-            .Where(range => range is not ("[45s]" or "[1m15s]" or "[1m30s]"))
+        // The templates explain why these two ranges do not grow.
+        var ranges = Regex.Matches(code, @"\[\w+\]").Select(range => range.Value)
+            .Where(range => range is not ("[1m15s]" or "[1m30s]"))
             .Where(range => PrometheusDuration.Parse(range[1..^1]) is ({ TotalMinutes: < 8 }, _));
         return [.. FindMetricsWithoutSelector(expression), .. groupings, .. ranges];
     }

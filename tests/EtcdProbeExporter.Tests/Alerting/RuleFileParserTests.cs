@@ -20,10 +20,7 @@ public sealed class RuleFileParserTests
                   severity: warning
                 annotations:
                   summary: Example.
-                  description: "For ${for}. Do now: ${do_now}"
-                  dashboard_url: /d/example
-                first_steps:
-                  otherwise: Check {cluster}.
+                  description: "For ${for}. Do now: Check the cluster."
 
         """;
 
@@ -62,15 +59,11 @@ public sealed class RuleFileParserTests
     [InlineData("        for: 5m\n", "", "*placeholder ${for}")]
     [InlineData("for: 5m", "fro: 5m", "example.yml:7: unknown key fro")]
     [InlineData("          summary: Example.\n", "", "example.yml:15: missing key summary")]
-    [InlineData("        first_steps:\n          otherwise: Check {cluster}.\n", "", "example.yml:7: missing key first_steps")]
     [InlineData("warning", "page", "example.yml:13: invalid severity")]
     public void Invalid_template_is_rejected(string valid, string invalid, string error) =>
         FluentActions.Invoking(() => Generate(Template.Replace(valid, invalid, StringComparison.Ordinal), []))
             .Should().Throw<FormatException>().WithMessage(error);
 
-    private static string Generate(string template, Dictionary<string, string> overrides)
-    {
-        var parser = new RuleFileParser("example.yml", template);
-        return RuleGenerator.GenerateFile(parser.Parse(parser.ReadFirstSteps().ToDictionary()), new RuleValues(overrides));
-    }
+    private static string Generate(string template, Dictionary<string, string> overrides) =>
+        RuleGenerator.GenerateFile(new RuleFileParser("example.yml", template).Parse(), new RuleValues(overrides));
 }

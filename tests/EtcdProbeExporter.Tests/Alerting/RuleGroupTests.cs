@@ -23,8 +23,7 @@ public sealed class RuleGroupTests
 
     /// <summary>
     /// Prometheus evaluates groups concurrently, so a series from another group can be one evaluation old. That would delay an outage's
-    /// page or its exception. The series of the identity group are exempt, because they rarely change. A rule may also read its own
-    /// previous value.
+    /// page or its exception. The series of the identity group are exempt, because they rarely change.
     /// </summary>
     [Fact]
     public void Outage_rules_use_only_series_recorded_earlier_in_their_group_and_other_rules_only_earlier_ones()
@@ -37,7 +36,7 @@ public sealed class RuleGroupTests
             {
                 var available = recorded.Where(r => name != "etcd-probe-outage" || r.Group == name || r.Group == "etcd-probe-identity");
                 Regex.Matches(rule["expr"].ToString(), @"\w+:[a-z]\w+:\w+").Select(match => match.Value)
-                    .Except([.. available.Select(record => record.Name), $"{rule.Children[0].Value}"]).Should()
+                    .Except(available.Select(record => record.Name)).Should()
                     .BeEmpty($"{rule.Children[0].Value} is in {name}");
                 recorded.AddRange(rule.Children.TryGetValue("record", out var record) ? [(name, record.ToString())] : []);
             }

@@ -34,7 +34,7 @@ public sealed class RuleValuesTests
     [InlineData("--set EtcdWalFsyncSlow.page=256ms", "wal_fsyncs_above:increase2m{le=\"0.256\"}")]
     [InlineData("--set EtcdWalFsyncSlow.page=600ms", "wal_fsyncs_above:increase2m{le=\"1.024\"}")]
     [InlineData("--set election_timeout=50s", "backend_commits_above:increase2m{le=\"8.192\"}")]
-    [InlineData("--set cluster_labels=etcd_cluster,env", "diagnosis:info{etcd_cluster=%q,env=%q} > 0)\" $labels.etcd_cluster $labels.env |")]
+    [InlineData("--set cluster_labels=etcd_cluster,env", "timestamp{etcd_cluster=%q,env=%q})\" $labels.etcd_cluster $labels.env |")]
     [InlineData("--set labels.team=platform", "etcd_problem: outage\n      team: platform\n")]
     [InlineData("--set labels.shift=24/7", "severity: none\n      shift: \"24/7\"\n")]
     [InlineData("--set labels.on=NO", "severity: none\n      \"on\": \"NO\"\n")]
@@ -70,15 +70,6 @@ public sealed class RuleValuesTests
         var cli = await CliRun.RunAsync($"rules {flags}".Trim());
 
         cli.Output.Should().Contain($"wal_fsyncs_above:increase1h{{le=\"{bound}\"}} >= 30");
-    }
-
-    [Fact]
-    public async Task Shard_alert_names_its_metric_without_the_selector()
-    {
-        var cli = await CliRun.RunAsync("rules --set probe_selector=env=\"a\"");
-
-        string.Join(' ', cli.Output.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-            .Should().Contain("Find the ordinal that etcd_probe_exporter_shard_ordinal lacks");
     }
 
     [Fact]

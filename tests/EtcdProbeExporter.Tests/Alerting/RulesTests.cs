@@ -48,8 +48,7 @@ public sealed class RulesTests
         alert.Annotations["description"].Should().NotBeEmpty();
         alert.Annotations["runbook_url"].Should().Contain($"http://{{{{ .Labels.instance }}}}/runbooks/{alert.Alert}").And
             .EndWith($"{{{{ else }}}}etcd-probe-exporter runbook {alert.Alert}{{{{ end }}}}");
-        alert.Annotations["dashboard_url"].Should()
-            .MatchRegex(@"http://\{\{ \.Labels\.instance }}/\{\{ else }}/d/etcd-probe-(overview|cluster|disk)").And.EndWith("{{ end }}");
+        alert.Annotations["dashboard_url"].Should().EndWith("http://{{ .Labels.instance }}/{{ end }}");
     });
 
     /// <summary>Prometheus cannot restore such an alert after a restart (QueryForStateSeries in its rules/alerting.go).</summary>
@@ -63,28 +62,10 @@ public sealed class RulesTests
         .Where(alert => !alert.Expression.Parts.Any(part => part.Kind is RuleTextPartKind.Selector or RuleTextPartKind.LeadingMatchers))
         .Select(alert => alert.Name).Should().Equal("EtcdProbeWatchdog");
 
-    /// <summary>These four always follow from another fault. The others can be unrelated to the problem that ranks first.</summary>
     [Fact]
-    public void Only_pages_for_a_cluster_outage_take_the_diagnosed_step_without_an_explanation() => RuleFiles.Alerts
-        .Where(alert => alert.Annotations.TryGetValue("first_step", out var step)
-            && !step.Contains("etcd_probe_cluster_diagnosis_explains", StringComparison.Ordinal))
-        .Select(alert => alert.Alert).Should()
-        .BeEquivalentTo("EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdNoLeader");
-
-    [Fact]
-    public void Descriptions_name_the_cluster() =>
+    public void Alerts_about_a_cluster_name_it_and_have_its_diagnosis() =>
         RuleFiles.Alerts.Where(a => a.File != "etcd-probe-exporter.rules.yml" || a.Alert == "EtcdProbeStale")
-        .Should().OnlyContain(a => a.Annotations["description"].Contains("$labels.etcd_cluster", StringComparison.Ordinal));
-
-    [Fact]
-    public void Alerts_about_a_cluster_share_one_diagnosis_and_those_that_may_not_know_the_cause_take_its_step()
-    {
-        var alerts = RuleFiles.Alerts.Where(alert => alert.File != "etcd-probe-exporter.rules.yml").ToList();
-
-        alerts.Select(alert => alert.Annotations["diagnosis"]).Distinct().Should().ContainSingle();
-        alerts.Where(alert => !alert.Annotations.ContainsKey("first_step")).Should().NotBeEmpty().And
-            .OnlyContain(alert => !Regex.IsMatch(alert.Annotations["description"], "Cause not determined|[Dd]efragment the|Reduce other"));
-    }
+        .Should().OnlyContain(a => a.Annotations["description"].Contains("$labels.etcd_cluster") && a.Annotations.ContainsKey("diagnosis"));
 
     [Fact]
     public void Every_cause_that_an_expression_matches_exists() => RuleFiles.ReadAll()
@@ -96,7 +77,6 @@ public sealed class RulesTests
     {
         var known = MetricsCollector.GetDefinitions(FeatureMetrics.Definitions)
             .SelectMany(f => f.Type == MetricType.Histogram ? new[] { f.Name + "_bucket", f.Name + "_count", f.Name + "_sum" } : [f.Name])
-            .Append("etcd_probe_cluster_diagnosis_unsafe_after_rollback") // The rules also serve the previous release's exporter.
             .ToHashSet();
 
         var used = RuleFiles.ReadAll().SelectMany(r => Regex.Matches(r.Expression, @"(?<![:\w])etcd_probe_\w+").Select(m => m.Value))

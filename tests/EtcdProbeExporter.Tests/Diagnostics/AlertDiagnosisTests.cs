@@ -20,50 +20,12 @@ public sealed class AlertDiagnosisTests
         var replay = new Replay(InputRecording.Load(scenario), scrapeInterval: null);
         var lasting = replay.Evaluations.Where(e => e.Time is > 30 and < 45).Select(evaluation => evaluation.Diagnosis).ToList();
 
-        var text = lasting.Select(diagnosis => AlertDiagnosis.Create(diagnosis)!.Text).Distinct().Should().ContainSingle().Subject;
+        var text = lasting.Select(diagnosis => AlertDiagnosis.Format(diagnosis)).Distinct().Should().ContainSingle().Subject;
 
         var problem = lasting[0].Problem!;
         problem.Cause!.Name.Should().Be(cause);
         text.Should().Contain(problem.Headline ?? problem.Cause.PresentTense).And.Mention(facts).And.NotContainAny(Members.Except(facts));
-        lasting.Should().AllSatisfy(diagnosis => AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Be(diagnosis.FirstStep!.Text));
-    }
-
-    [Theory]
-    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "m0", true)]
-    [InlineData("leader-disk-hangs", "EtcdEndpointWriteStalled", "m0", true)]
-    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "m1", false)]
-    [InlineData("leader-disk-hangs", "EtcdConsistencyViolation", "", false)]
-    [InlineData("leader-disk-hangs", "EtcdWriteErrorBudgetBurn", "", false)]
-    [InlineData("very-slow-disks", "EtcdBackendCommitSlow", "m1", true)]
-    [InlineData("very-slow-disks", "EtcdWriteLatencyBudgetBurn", "", true)]
-    [InlineData("leader-starved-of-cpu", "EtcdWalFsyncSlow", "m0", true)]
-    [InlineData("two-members-killed", "EtcdWriteErrorBudgetBurn", "", true)]
-    [InlineData("leader-starved-of-cpu", "EtcdHeartbeatsLate", "m0", true)]
-    [InlineData("two-members-killed", "EtcdEndpointDown", "m0", true)]
-    [InlineData("two-members-killed", "EtcdEndpointDown", "m2", false)]
-    [InlineData("two-members-killed", "EtcdWalFsyncSlow", "m1", false)]
-    [InlineData("two-members-killed", "EtcdAlarmNoSpace", "", false)]
-    [InlineData("very-slow-disks", "EtcdFrequentLeaderChanges", "", true)]
-    public void Diagnosis_explains_only_the_alerts_that_follow_from_it(string scenario, string alert, string member, bool isExplained) =>
-        new Replay(InputRecording.Load(scenario), scrapeInterval: null).Evaluations.Where(e => e.Time is > 30 and < 45)
-            .Select(evaluation => ExplainedAlerts.Find(evaluation.Diagnosis).Contains((alert, member)))
-            .Distinct().Should().Equal(isExplained);
-
-    /// <summary>Such an alert can still be open from a disk that was repaired, and would be sent again with the other title.</summary>
-    [Theory]
-    [InlineData("kill-and-slow-disk")]
-    [InlineData("two-members-killed-and-slow-disk")]
-    [InlineData("leader-disk-hangs")]
-    [InlineData("quota-exceeded")]
-    [InlineData("corrupted-key")]
-    public void Fault_that_is_not_slowness_explains_no_alert_that_keeps_firing(string scenario)
-    {
-        var held = RuleFiles.Alerts.Where(alert => alert.KeepFiringFor is "30m" or "1h").Select(alert => alert.Alert);
-
-        new Replay(InputRecording.Load(scenario), scrapeInterval: null).Evaluations
-            .Where(evaluation => evaluation.Diagnosis.Problem is { IsSlowness: false })
-            .SelectMany(evaluation => ExplainedAlerts.Find(evaluation.Diagnosis)).Select(explained => explained.Alert).Distinct()
-            .Should().NotBeEmpty().And.NotIntersectWith(held);
+        lasting.Should().AllSatisfy(diagnosis => diagnosis.ProblemStep!.Text.Should().Be(diagnosis.FirstStep!.Text));
     }
 
     /// <summary>The alert names the member that raised the alarm, which need not be the one whose finding ranks first.</summary>
@@ -73,10 +35,8 @@ public sealed class AlertDiagnosisTests
         var full = new Replay(InputRecording.Load("quota-exceeded"), scrapeInterval: null).Evaluations
             .Select(evaluation => evaluation.Diagnosis).Last(diagnosis => diagnosis.Problem?.Cause?.Name is "no_space" or "fragmented");
 
-        var diagnosis = AlertDiagnosis.Create(full)!;
-
-        diagnosis.Text.Should().Be("The cluster is out of database space.");
-        diagnosis.FirstStep.Should().MatchRegex("[Dd]efragment.*Disarm");
+        AlertDiagnosis.Format(full).Should().Be("The cluster is out of database space.");
+        full.ProblemStep!.Text.Should().MatchRegex("[Dd]efragment.*Disarm");
     }
 
     [Theory]
@@ -85,5 +45,5 @@ public sealed class AlertDiagnosisTests
     [InlineData("open-files-nearly-exhausted")]
     public void Cluster_that_serves_its_clients_has_no_diagnosis(string scenario) =>
         new Replay(InputRecording.Load(scenario), scrapeInterval: null).Evaluations
-            .Select(evaluation => AlertDiagnosis.Create(evaluation.Diagnosis)).Should().OnlyContain(diagnosis => diagnosis == null);
+            .Select(evaluation => AlertDiagnosis.Format(evaluation.Diagnosis)).Should().OnlyContain(diagnosis => diagnosis == null);
 }

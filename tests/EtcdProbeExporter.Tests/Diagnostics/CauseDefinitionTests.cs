@@ -52,11 +52,12 @@ public sealed class CauseDefinitionTests
     public void Step_that_says_to_wait_has_a_second_sentence() => Definitions.Where(cause => cause.Action == RemediationAction.Wait)
         .Select(cause => cause.StepTemplate).Should().NotBeEmpty().And.AllSatisfy(step => step.Should().MatchRegex(@"\.\s+\p{Lu}"));
 
-    /// <summary>The text comes from the rule template and the action from the definition, and they must agree.</summary>
     [Fact]
-    public void Each_runbook_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
+    public void Each_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
     {
-        definition.StepTemplate.Should().NotBeEmpty();
+        definition.StepTemplate.Should().NotBeEmpty().And.NotContain("`", "a step is shown as plain text");
+        Regex.Matches(definition.StepTemplate, @"\{\w*\}").Select(placeholder => placeholder.Value).Should()
+            .BeSubsetOf(["{endpoint}", "{member}", "{node}", "{cluster}"]);
         var isInRunbook = definition.Target is RemediationTarget.DatabaseSpace or RemediationTarget.Alarm;
         if (definition.Verb != RemediationAction.Investigate && !isInRunbook)
         {
@@ -116,17 +117,6 @@ public sealed class CauseDefinitionTests
     [InlineData(null)]
     public void Member_without_a_leader_that_was_recorded_as_down_is_no_outage_of_the_cluster(string? cause) =>
         RecordedCauses.Find(cause, "EtcdEndpointDown", EndpointState.NoLeader, null).Alert.Should().BeSameAs(AlertCatalog.EndpointNoLeader);
-
-    [Fact]
-    public void Every_runbook_case_refers_to_a_known_name()
-    {
-        var known = Definitions.Select(definition => definition.Name)
-            .Concat(["otherwise", "permission_denied", "discovered", "split_off_without_quorum"]).ToHashSet();
-
-        AlertCatalog.All.Select(alert => alert.Name).Distinct().SelectMany(name => RunbookSteps.ForAlert(name).Steps)
-            .Select(step => step.Name)
-            .Where(name => !known.Contains(name)).Should().BeEmpty();
-    }
 
     [Fact]
     public void Every_unhealthy_state_has_a_fallback_cause()

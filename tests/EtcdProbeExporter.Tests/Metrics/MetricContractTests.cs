@@ -28,7 +28,6 @@ public sealed class MetricContractTests
         "etcd_probe_endpoint_state_code gauge etcd_cluster,etcd_endpoint,display_name",
         "etcd_probe_endpoint_stall_info gauge etcd_cluster,etcd_endpoint,where",
         "etcd_probe_endpoint_write_stall_seconds gauge etcd_cluster,etcd_endpoint,kind",
-        "etcd_probe_cluster_diagnosis_explains gauge etcd_cluster,diagnosis,alert,subject",
         "etcd_probe_target_success_timestamp_seconds gauge etcd_cluster,etcd_endpoint,operation,cluster_id,member_id,working",
         "etcd_probe_cluster_revision gauge etcd_cluster,cluster_id",
         "etcd_probe_cluster_diagnosis_rank gauge etcd_cluster,diagnosis,first_step",

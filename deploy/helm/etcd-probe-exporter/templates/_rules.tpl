@@ -86,6 +86,9 @@ settings and rule templates, and a test compares the result with the output of t
     {{- end }}
   {{- end }}
   {{- range $key, $text := $given }}{{ $_ := set $overrides $key $text }}{{ end }}
+  {{- $required := list $given.required_clusters }}
+  {{- range (include "exporter.config" . | fromYaml).clusters }}{{ $required = append $required (default "default" .name | include "exporter.text") }}{{ end }}
+  {{- $_ = set $overrides "required_clusters" (compact $required | join ",") }}
 
   {{- $texts := dict }}
   {{- $numbers := dict }}
@@ -185,7 +188,7 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
   {{- fail (printf "%s is unknown. \"etcd-probe-exporter rules --help\" lists the settings" $name) }}
 {{- else if has $setting.kind (list "duration" "edge" "share" "number") }}
   {{- include "exporter.checkNumber" (list $name $setting $text) }}
-{{- else }}
+{{- else if ne $setting.kind "names" }}
   {{- $url := `https?://[^\s"'<>\\]` }}
   {{- $matcher := `\s*[a-zA-Z_]\w*\s*(=~|!~|!=|=)\s*"([^"\\\n]|\\.)*"\s*` }}
   {{- $label := `([a-z0-9.-]+/)?[a-zA-Z0-9]([\w.-]{0,61}[a-zA-Z0-9])?=[a-zA-Z0-9]([\w.-]{0,61}[a-zA-Z0-9])?` }}
@@ -251,6 +254,10 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
   {{- $bound }}
 {{- else if eq $kind "labels" }}
   {{- replace "cluster_labels" (nospace $texts.cluster_labels) $argument | splitList "," | uniq | join ", " }}
+{{- else if eq $kind "name_pattern" }}
+  {{- $names := list }}
+  {{- range get $texts $argument | splitList "," }}{{ $names = append $names (trim . | regexQuoteMeta) }}{{ end }}
+  {{- compact $names | join "|" | quote }}
 {{- else if eq $kind "selector" "leading_matchers" }}
   {{- with get $texts $argument | trim | trimSuffix "," }}{{ printf (ternary "{%s}" "%s," (eq $kind "selector")) . }}{{ end }}
 {{- else if eq $kind "cluster_matchers" }}

@@ -3,68 +3,43 @@
 groups:
   - name: etcd-probe-exporter
     rules:
-      # The next five series serve EtcdClusterNotMonitored. Some read their own previous value, so they last as long as their condition does.
-      # When a target in an exporter's job appeared, if all of its scrapes have failed. It may be a new pod that cannot start.
-      # It must have an exporter's port, because a job such as kubernetes-pods has unrelated targets too.
-      - record: instance:etcd_probe_failed_start:timestamp
-        expr: |-
-          min by (job, namespace, service, instance) (last_over_time(instance:etcd_probe_failed_start:timestamp[${range_5m}]) or timestamp(up{${probe_selector}}))
-            and on (job, instance) (
-              label_replace(group by (job, instance) (up{${probe_selector}} == 0), "port", "$1", "instance", ".*:(.+)")
-                and on (job, port) label_replace(
-                  group by (job, instance) (last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d])), "port", "$1", "instance", ".*:(.+)"
-                )
-            )
-            unless on (job, instance) last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d])
-      # When each exporter last reported each of its clusters, and last reported anything (the series without etcd_cluster). The second operand
-      # keeps those times while the exporter's scrapes fail. The third keeps them after its target has disappeared, while a likely replacement
-      # fails. That is a target that appeared no more than ten minutes before the exporter's last scrape. The fourth keeps them while no
-      # exporter has a target at all. Its longer range applies only after Prometheus was down.
+      # The next four series serve EtcdClusterNotMonitored.
+      # The time at which each exporter reported each of its clusters. The series without etcd_cluster is the time of the scrape itself.
       - record: instance:etcd_probe_scrape:timestamp
         expr: |-
-          max without (etcd_endpoint, operation, working, source, version, revision) (
-            timestamp(etcd_probe_target_success_timestamp_seconds{${probe_selector},etcd_endpoint=""})
-              or on (${exporter_labels}) timestamp(etcd_probe_endpoint_configured{${probe_selector}}) or timestamp(etcd_probe_exporter_build_info{${probe_selector}})
-          ) or on (${exporter_labels, cluster_id}) (
-            last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up{${probe_selector}} == 0
-              or (last_over_time(instance:etcd_probe_scrape:timestamp{${probe_selector}}[${range_5m}]) unless on (job, instance) up)
-                < on (job, namespace, service) group_left () 600 + max by (job, namespace, service) (instance:etcd_probe_failed_start:timestamp)
-              or (last_over_time(instance:etcd_probe_scrape:timestamp{${probe_selector}}[${range_5m}])
-                or on () last_over_time(instance:etcd_probe_scrape:timestamp{${probe_selector}}[6h]))
-                ${while_no_exporter_has_a_target}
+          max without (etcd_endpoint, source, version, revision) (
+            timestamp(etcd_probe_endpoint_configured{${probe_selector}}) or timestamp(etcd_probe_exporter_build_info{${probe_selector}})
           )
-      # The last exporters, for as long as all targets are gone. Removing a job leaves no staleness markers, so a target also counts as gone when
-      # its last scrape is 150s old, or when the time of its last scrape changed frequently and has stopped changing.
-      - record: instance:etcd_probe_target:vanished
+      # The latest of those times within a day, which outlasts the exporter.
+      - record: instance:etcd_probe_scrape:last_timestamp
         expr: |-
-          instance:etcd_probe_scrape:timestamp{${probe_selector},etcd_cluster=""}
-              ${while_no_exporter_has_a_target}
-      # The clusters that each exporter had in its last successful scrape. A cluster that was removed from its configuration is not among them.
-      - record: instance:etcd_probe_cluster:assigned
+          max_over_time(instance:etcd_probe_scrape:timestamp{${probe_selector}}[1d])
+      # The clusters that each exporter had in its last scrape. A cluster that was removed from its configuration is not among them.
+      # A pod that takes over an address is the same exporter. With remote write, the samples of a scrape arrive at different times, so this
+      # allows for one and a half scrape intervals.
+      - record: instance:etcd_probe_cluster:in_last_scrape
         expr: |-
-          instance:etcd_probe_scrape:timestamp{${probe_selector},etcd_cluster!=""}
-            >= ignoring (etcd_cluster, cluster_id) group_left () max without (etcd_cluster, cluster_id) (instance:etcd_probe_scrape:timestamp)
-      # Those of the exporters that are still scraped, which is at least every two minutes. A restore can change a cluster's ID, so earlier IDs are kept.
-      - record: instance:etcd_probe_cluster:monitored
+          instance:etcd_probe_scrape:last_timestamp{${probe_selector},etcd_cluster!=""} + 1.5 * ${scrape_interval}
+            > ignoring (etcd_cluster, pod) group_left () max without (etcd_cluster, pod) (instance:etcd_probe_scrape:last_timestamp)
+      # An exporter is down if its scrapes fail, if all scrapes of its job, namespace and service fail, or if no exporter is left.
+      # The second case is a replacement that cannot start. A target that was only removed raises just the warning EtcdProbeExporterDown.
+      - record: instance:etcd_probe_exporter:down
         expr: |-
-          group by (${exporter_labels, cluster_id}) (instance:etcd_probe_cluster:assigned
-            or last_over_time(instance:etcd_probe_cluster:monitored{cluster_id!=""}[${range_5m}]))
-            and on (${exporter_labels}) timestamp(etcd_probe_endpoint_configured{${probe_selector}}) > time() - 150
-            unless on (job, instance) max by (job, instance) (up) == 0
-            unless on (job, instance) ${scrapes_have_stopped}
-      # Pages if the scrapes of every exporter of a cluster fail. No probe alert can then fire for that cluster, which may have failed together with
-      # its exporters. "and on (job)" requires a recent failed scrape, of the exporter itself or of its replacement. A target that was only removed
-      # raises just the warning EtcdProbeExporterDown, unless it was the last one.
-      # Unrelated clusters can have the same name, so the cluster IDs must match too. The last two lines apply if either ID is unknown.
+          group by (job, instance) (
+            instance:etcd_probe_scrape:last_timestamp{${probe_selector}} and on (job, instance) up == 0
+              or instance:etcd_probe_scrape:last_timestamp{${probe_selector}} and on (${shard_labels}) max by (${shard_labels}) (up{${probe_selector}}) == 0
+              or instance:etcd_probe_scrape:last_timestamp{${probe_selector}} unless on () etcd_probe_exporter_build_info{${probe_selector}}
+          )
+      # Pages if no exporter reports a cluster that was reported in the last day, and the cluster is required or an exporter that had it in its last
+      # scrape is down. No probe alert can then fire for that cluster, which may have failed together with its exporters.
+      # The regular expression has the names from the setting required_clusters. List your clusters there, or a target that disappears while other
+      # exporters remain only opens a ticket.
       - alert: EtcdClusterNotMonitored
         expr: |-
           group by (${cluster_labels}) (
-            instance:etcd_probe_cluster:assigned{${probe_selector}}
-              and on (job) (up == 0 and timestamp(up) > time() - 150 or instance:etcd_probe_target:vanished)
-              unless on (${cluster_labels, cluster_id}) instance:etcd_probe_cluster:monitored
-              unless on (${cluster_labels}) instance:etcd_probe_cluster:monitored{cluster_id=""}
-              unless (instance:etcd_probe_cluster:assigned{cluster_id=""} and on (${cluster_labels}) instance:etcd_probe_cluster:monitored)
-          )
+            instance:etcd_probe_scrape:last_timestamp{${probe_selector},etcd_cluster!="",etcd_cluster=~${required_clusters}}
+              or instance:etcd_probe_cluster:in_last_scrape{${probe_selector}} and on (job, instance) instance:etcd_probe_exporter:down
+          ) unless on (${cluster_labels}) etcd_probe_endpoint_configured{${probe_selector}}
         for: 3m
         labels:
           severity: critical
@@ -72,11 +47,10 @@ groups:
         annotations:
           summary: etcd cluster is no longer monitored and may be down.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} is no longer monitored and may be down: Prometheus has scraped none of its exporters for ${for}.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Check etcd first, with etcd-probe-exporter check or etcdctl endpoint health from another host. Then bring the exporter back."
+            Cluster {{ $labels.etcd_cluster }} is no longer monitored and may be down: no exporter has reported it to Prometheus for ${for}.
+            Do now: Check etcd first, with etcd-probe-exporter check or etcdctl endpoint health from another host. Then follow "Mitigation" in the
+            runbook EtcdClusterNotMonitored.
+        dashboard: overview
       # Exporters that probed a member in the last hour that none probes now, unless the cluster's voting members are all probed.
       - record: instance:etcd_probe_member:unprobed
         expr: |-
@@ -87,7 +61,8 @@ groups:
                 >= max by (${cluster_labels}) (etcd_probe_cluster_members{${probe_selector},role="voter"})
           )
       # Scrapes fail, the target has disappeared, or there is no exporter at all. A target counts as replaced (a rescheduled pod, for example) if its
-      # job has gained a new exporter since, and its members are still probed.
+      # job has gained a new exporter since, and its members are still probed. The alert for a vanished target ends after an hour, unless no
+      # exporter is left.
       - alert: EtcdProbeExporterDown
         expr: |-
           max by (job, instance) (
@@ -97,7 +72,8 @@ groups:
                   unless on (job) (etcd_probe_exporter_build_info{${probe_selector}} unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}} offset 1h)
                   or last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[1h]) and on (job, instance) instance:etcd_probe_member:unprobed
               ) unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}}
-              or instance:etcd_probe_target:vanished{${probe_selector}} unless on () etcd_probe_exporter_build_info{${probe_selector}}
+              or ALERTS{alertname="EtcdProbeExporterDown",alertstate="firing"} and on (job, instance) last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d])
+                unless on () etcd_probe_exporter_build_info{${probe_selector}}
           ) or on () absent(last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[${range_5m}]))
         for: 5m
         labels:
@@ -108,10 +84,7 @@ groups:
           description: >-
             {{ if $labels.instance }}Exporter {{ $labels.instance }} (job {{ $labels.job }}) has been down for ${for}{{ else }}Prometheus
             has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
+            Do now: Read the exporter's log output, then follow "Mitigation" in the runbook EtcdProbeExporterDown.
       # The range bridges restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are
       # expected.
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count.
@@ -133,10 +106,7 @@ groups:
           summary: etcd-probe-exporter shards are missing.
           description: >-
             ${shards}: Prometheus has had no metrics from {{ $value }} shard(s) for at least ${for}, so their clusters are not monitored.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+            Do now: Find the missing shard, then follow "Mitigation" in the runbook EtcdProbeShardMissing.
       # The totals also differ during a rolling update that changes the number of shards.
       - alert: EtcdProbeShardsDisagree
         expr: |-
@@ -155,10 +125,7 @@ groups:
           description: >-
             ${shards}: the exporters have used {{ $value }} different values of --total-shards for ${for}, so clusters may be probed twice or not
             at all.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Complete or roll back the rollout, so that all shards run with the same --total-shards."
+            Do now: Complete or roll back the rollout, as in "Mitigation" in the runbook EtcdProbeShardsDisagree.
       # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
       # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
       - alert: EtcdProbeStale
@@ -178,10 +145,8 @@ groups:
           description: >-
             Exporter {{ $labels.instance }} has had no current probe result for endpoint {{ $labels.etcd_endpoint }} (cluster
             {{ $labels.etcd_cluster }}) for ${for}. Its alerts may resolve although an outage continues.
-            Do now: Double the exporter's CPU limit if it is throttled, or else restart the exporter.
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
+            Do now: Check whether the exporter's CPU is throttled, then follow "Mitigation" in the runbook EtcdProbeStale.
+        dashboard: overview
       - alert: EtcdProbeInternalError
         expr: |-
           sum by (job, instance, where) (rate(etcd_probe_exporter_internal_errors_total{${probe_selector}}[15m])) > 0
@@ -193,10 +158,7 @@ groups:
           summary: etcd-probe-exporter is reporting internal errors.
           description: >-
             Exporter {{ $labels.instance }} reported internal errors in the last 15 minutes (component: {{ $labels.where }}).
-            Do now: Report the error from the exporter's log output as a bug. etcd needs no action.
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
+            Do now: Report the error, as in "Mitigation" in the runbook EtcdProbeInternalError. etcd needs no action.
       - alert: EtcdProbeConfigRefused
         expr: |-
           max by (job, instance) (etcd_probe_exporter_config_last_reload_successful{${probe_selector}}) == 0
@@ -208,10 +170,7 @@ groups:
           summary: etcd-probe-exporter failed to reload its configuration.
           description: >-
             Exporter {{ $labels.instance }} kept its previous configuration, and cannot restart with the invalid file.
-            Do now: Correct the errors listed in the exporter's log output.
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Correct the configuration errors listed in the exporter's log output. By default, the exporter reloads the file within 30 seconds, without a restart."
+            Do now: Correct the errors listed in the exporter's log output, as in "Mitigation" in the runbook EtcdProbeConfigRefused.
       # One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
       # so the in-flight gauge is checked too.
       # The p90 is interpolated, so the recent p99 must reach the next bucket bound, or the mean must exceed the threshold. The 5m range is
@@ -234,10 +193,7 @@ groups:
           description: >-
             Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than
             ${EtcdWalFsyncSlow.ticket} within ${range_30m}, or a write was blocked.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Find the other processes that write to the disk of that node, and limit them or move them to another disk."
+            Do now: Find the other processes that write to that disk, then follow "Mitigation" in the runbook EtcdProbeDiskSlow.
       # The free fraction of the file system that holds etcd's data. Requires disk.path.
       - record: instance:etcd_probe_disk_free:ratio
         expr: |-
@@ -265,10 +221,8 @@ groups:
           summary: etcd disk is almost full.
           description: >-
             Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free.
-            Do now: Free up space or expand the file system. Do not delete files in etcd's data directory.
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the data directory."
+            Do now: Free up space or expand the file system, as in "Mitigation" in the runbook EtcdDiskSpaceLow. Do not delete files in etcd's data
+            directory.
       - alert: EtcdDiskSpaceLow
         role: ticket
         expr: |-
@@ -282,8 +236,8 @@ groups:
           summary: etcd disk is running out of space.
           description: >-
             Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free.
-            Do now: Free up space or expand the file system. Do not delete files in etcd's data directory.
-          dashboard_url: /d/etcd-probe-overview
+            Do now: Free up space or expand the file system, as in "Mitigation" in the runbook EtcdDiskSpaceLow. Do not delete files in etcd's data
+            directory.
       # Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
       # A shard without clusters has no probe histograms.
       - alert: EtcdProbeBucketsMissing
@@ -298,8 +252,7 @@ groups:
           summary: Classic histogram buckets are missing for etcd-probe-exporter.
           description: >-
             Exporter {{ $labels.instance }} has no classic histogram buckets in Prometheus, which the write latency alerts need.
-            Do now: Enable classic histograms in the scrape job, as the runbook describes.
-          dashboard_url: /d/etcd-probe-overview
+            Do now: Enable classic histograms in the scrape job, as in "Mitigation" in the runbook EtcdProbeBucketsMissing.
       - alert: EtcdProbeWatchdog
         expr: |-
           vector(1)
@@ -309,10 +262,7 @@ groups:
           summary: Alerting pipeline is working.
           description: >-
             This alert always fires to show that Prometheus and Alertmanager are working.
-            Do now: Route it to a dead man's switch that pages when it stops arriving.
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "No action is needed. This alert always fires; only its absence indicates a problem."
+            Do now: Route it to a dead man's switch, as in "Mitigation" in the runbook EtcdProbeWatchdog.
   - name: etcd-probe-names
     rules:
       # The cluster ID that each exporter last saw, also while that cluster is down. An ID does not count for a day after any exporter has moved
@@ -342,7 +292,5 @@ groups:
           description: >-
             Exporters have reported {{ $value }} different cluster IDs under the name {{ $labels.etcd_cluster }} for ${for}, so one cluster can
             hide another's outage.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-overview
-        first_steps:
-          otherwise: "Compare the exporters' endpoints. If they belong to unrelated clusters, give each cluster its own name in the exporters' configuration."
+            Do now: Compare the exporters' endpoints, then follow "Mitigation" in the runbook EtcdProbeNameConflict.
+        dashboard: overview

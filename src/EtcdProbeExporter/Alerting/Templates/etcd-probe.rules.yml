@@ -1,13 +1,10 @@
 ## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The role of a rule prefixes its settings when several
 ## rules share an alert name. Comments above the file, a group or a rule are copied to the generated file, unless they start with two hashes.
 ## A rule's own keep_firing_for is a minimum, which applies unless the setting of that name is 0s.
-## Every alert gets keep_firing_for and runbook_url. It gets the diagnosis annotation if its description names the cluster, and the
-## first_step annotation if its description ends with a diagnosed step.
-## One rule of each alert name has its first_steps. A key is the cause that a step applies to, and the last one, "otherwise", is the default.
-## {endpoint}, {member}, {node} and {cluster} in a step are replaced with their values. The exporter does not know the platform. A step that
-## changes members, flags, certificates, backups or the release must therefore refer to a runbook that covers OpenShift, where an operator owns them.
-## A step never orders a change to a member or to data. It gives a read-only action, and names the runbook's section that acts: {PAGE: HEADING},
-## or {PAGE: HEADING; HEADING} for two in a row. The views link to the first.
+## Every alert gets keep_firing_for and two links. It gets the diagnosis annotation if its description names the cluster. Its Grafana dashboard
+## is then "cluster", and otherwise "overview", unless the key "dashboard" names another.
+## A summary and a description use only the alert's labels and value. The description ends with one fixed step, which is read late and on any
+## platform. A step therefore never orders a change to a member or to data. It gives a read-only action, and names the runbook's section that acts.
 ## Mimir allows 20 rules per group. Groups are evaluated concurrently, so a series from another group can be one evaluation old. An urgent alert
 ## may use such a series only from etcd-probe-identity, whose series rarely change.
 # Alerts based on the exporter's probes, which send a put and a get through each endpoint, and through the cluster with failover.
@@ -17,7 +14,8 @@
 #
 # Three clauses recur:
 #   unless ... instance:etcd_probe_failure:ignored   A failure counts if any exporter reports it, except for the three reasons recorded there.
-#   * ... etcd_endpoint:etcd_probe_member:info       This only adds the etcd_member and node labels.
+#                                                    A cluster's own series match the entries that have no etcd_endpoint label.
+#   * ... etcd_endpoint:etcd_probe_member:info       This adds the etcd_member and node labels. Every probed endpoint has that series.
 #   and on (etcd_cluster) METRIC                     Without a comparison, this only limits recorded series to the clusters of this rule set.
 #                                                    The setting probe_selector adds label matchers to every metric of the exporter.
 #
@@ -139,25 +137,18 @@ groups:
             and on (${exporter_labels}) etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1)
         labels:
           reason: misconfigured
-      # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
-      # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member. The timestamps drop a diagnosis
-      # that a newer one has replaced, or that is over one and a half scrape intervals older than the exporter's last scrape.
-      # During an upgrade, a 2.0.0 exporter marks its orders to start or replace a member. They are dropped, because it may have missed a rollback.
-      #
-      # The last operand ends the previous diagnosis with the value 0, because its staleness marker can be lost. vmalert always loses it if a
-      # label value contains a comma (stringToLabels in app/vmalert/rule/recording.go).
-      - record: etcd:diagnosis:info
+      # For the diagnosis annotation, and no condition: each cluster's newest diagnosis, with the time of its scrape as the value. An exporter does
+      # not count if it is isolated from a member, or is misconfigured while another is not. The last line drops a diagnosis that has ended
+      # without a staleness marker.
+      - record: etcd:diagnosis:timestamp
         expr: |-
-          topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, diagnosis, first_step}) (
-            (
-              etcd_probe_cluster_diagnosis_rank{${probe_selector}} == 6
-                or etcd_probe_cluster_diagnosis_rank{${probe_selector}}
-                  unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}
-            ) and topk by (${exporter_labels}) (1, timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}))
+          topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, diagnosis}) (
+            timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}})
+              unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}
+              unless on (${exporter_labels}) (etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1
+                and on (${cluster_labels}) etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 0)
               unless timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}) ${before_last_scrapes}
-              unless on (${exporter_labels}) etcd_probe_cluster_diagnosis_unsafe_after_rollback{${probe_selector}} == 1
-          )) or 0 * max by (${cluster_labels, instance, diagnosis, first_step}) (etcd:diagnosis:info > 0)
-            and on (${cluster_labels}) last_over_time(etcd_probe_cluster_incident_open{${probe_selector}}[10m])
+          ))
       # Pages if no endpoint has acknowledged a write for one probe interval plus timeout. It also pages if no endpoint accepts a new client,
       # as after a firewall change or when the server certificates have expired, although the exporters' established connections still work.
       - alert: EtcdClusterWritesFailing
@@ -177,11 +168,8 @@ groups:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes or new connections have failed on all endpoints for ${for}.
-            Do now: ${diagnosed_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          writes_fail: "Cause not determined. Read the members' log output, starting with the leader. Never restart more than one member at a time."
-          otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
+            Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert's runbook.
+            ${data_first}
       # Pages if the latest linearizable read failed on all endpoints.
       - alert: EtcdClusterReadsFailing
         expr: |-
@@ -197,13 +185,10 @@ groups:
           summary: etcd cluster linearizable reads are failing on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for ${for}.
-            Do now: ${diagnosed_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          reads_fail: "Cause not determined. Read the members' log output, starting with the leader. Never restart more than one member at a time."
-          otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
-      # Pages if fewer than a majority of the voting members can participate in quorum. An exporter that cannot reach a member underestimates
-      # the failure tolerance, so the highest negative value is reported.
+            Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert's runbook.
+            ${data_first}
+      # Pages if fewer than a majority of the voting members can participate in quorum. The gauge is never negative while an exporter's
+      # requests succeed, because they prove a quorum. One that cannot reach a member underestimates it, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
           max by (${cluster_labels}) (
@@ -218,10 +203,8 @@ groups:
           summary: etcd cluster has lost quorum.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has no quorum until {{ $value | printf "%.0f" | reReplaceAll "-" "" }} of its unavailable members can vote again.
-            Do now: ${diagnosed_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Read the log output of each unavailable member. For one that is down, follow {MemberWillNotStart: Start a member}. Do not delete any data directory."
+            Do now: Run etcd-probe-exporter check to find the unavailable members, then follow "Mitigation" in the runbook EtcdQuorumLost. Do not
+            delete any data directory. ${data_first}
       # Pages if no majority of the members agrees on a leader. The gauge disappears if the members respond but deny Status, so the last two lines
       # drop it once a later scrape shows a successful linearizable read, which needs a leader.
       - alert: EtcdNoLeader
@@ -240,13 +223,11 @@ groups:
           summary: etcd cluster has no leader.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had no leader for ${for}.
-            Do now: ${diagnosed_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync."
+            Do now: Run etcd-probe-exporter check, and follow its first step. If that does not help, see "Mitigation" in the alert's runbook.
+            ${data_first}
       # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
       # It also pages if its client certificate, CA or DNS server keeps it from opening new connections. It does not page if another exporter is
-      # known to monitor the same cluster. It has a group of its own, so that an acknowledged page about the exporter hides none about etcd.
+      # known to monitor the same cluster. It has its own etcd_problem, so that an acknowledged page about the exporter hides none about etcd.
       - alert: EtcdProbeExporterMisconfigured
         expr: |-
           max by (${cluster_labels}) (
@@ -265,10 +246,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes or new connections fail because of the exporter's own user,
             configuration or DNS server. Other clients may fail too if they use that DNS server, or if etcd's certificates or users were just changed.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Correct the exporter's user, certificates, endpoints or DNS server, as its status page describes."
+            Do now: Read the error on the exporter's status page, then follow "Mitigation" in the runbook EtcdProbeExporterMisconfigured.
       # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
       #   disk             Puts time out, and the member's WAL is blocked.
       #   apply            Puts time out, and the member does not apply committed entries.
@@ -294,25 +272,8 @@ groups:
         annotations:
           summary: Writes through an etcd endpoint are stalled.
           description: >-
-            ${endpoint} is reachable, but writes through it stall ({{ if printf
-            "etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} and on (instance, etcd_cluster, etcd_endpoint)
-            etcd_probe_endpoint_write_stall_seconds{kind='apply'} > 0" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
-            Do now: ${member_step_or}Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
-          disk_hangs: "Check the disk of node {node} (iostat -x, dmesg), which likely blocks the WAL of member {member}. If it still hangs, follow {Platforms: Move the clients}."
-          applies_nothing: "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not restart it: a large delete or compaction would start over."
-          backend_hangs: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for a defragmentation, snapshot or large request."
-          nothing_applied: "Wait, and do not restart any member: all are likely applying a large delete or compaction, which would start over. If it lasts, check the leader's log output, CPU and disk."
-          nothing_committed: "Cause not determined. Read the leader's log output: slow fdatasync points to the disks. If there is none, test the peer network (port 2380) with large packets to check the MTU."
-          login_timeout: >-
-            Cause not determined. Check the disk of node {node} (iostat -x, dmesg), because a stall also blocks logins.
-            Then check the CPU of member {member}, and look for clients that log in for every request.
-          rejoins: "Wait 30 seconds. Member {member} is likely catching up with the leader. If its writes still stall then, read its log output."
-          part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
-          otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
+            ${endpoint} is reachable, but writes through it stall.
+            Do now: Check the disk and the peer network of its node, then follow "Diagnosis" in the runbook EtcdEndpointWriteStalled.
       # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
       # its WAL if nothing is committed.
       - alert: EtcdDiskStalled
@@ -332,10 +293,8 @@ groups:
           summary: etcd member disk is stalled.
           description: >-
             ${endpoint}: a WAL write is blocked, and writes time out.
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check the disk and the kernel log on node {node}, and run etcd-probe-exporter check."
+            Do now: Check the disk and the kernel log of its node, then follow "Mitigation" in the runbook EtcdDiskStalled.
+        dashboard: disk
       # Pages if only linearizable reads through an endpoint time out. An endpoint has one state at a time.
       - alert: EtcdEndpointReadStalled
         expr: |-
@@ -352,11 +311,7 @@ groups:
           summary: Linearizable reads through an etcd endpoint are stalled.
           description: >-
             ${endpoint}: linearizable reads have timed out for ${for}.
-            Do now: ${member_step_or}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
-          otherwise: "Cause not determined. Read the log output of member {member} on node {node}. ReadIndex warnings point to the leader or the peer network, and no recent output to a blocked log reader."
+            Do now: Search its log output for ReadIndex warnings, then follow "Mitigation" in the runbook EtcdEndpointReadStalled.
       # Pages if at least three keep-alives in a row have failed, although writes succeed. The series disappears afterward, so a successful
       # keep-alive ends the condition.
       - alert: EtcdLeaseFailing
@@ -376,13 +331,7 @@ groups:
           summary: Lease renewals through an etcd endpoint are failing.
           description: >-
             ${endpoint}: lease renewals have failed for ${for}, although writes succeed.
-            Do now: ${member_step_or}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
-          ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. If etcd is older than 3.4.31 or 3.5.13, follow {EtcdLeaseFailing: Mitigation}."
-          leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. If its stall lasts, check its disk and its log output. The peer network needs no change."
-          otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, limit the client that creates them, and stop it only if it can be spared. Otherwise, transfer leadership to another member."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdLeaseFailing.
       # Pages at once when the exporter has conclusive evidence of a split brain. The description lists the kinds.
       - alert: EtcdSplitBrain
         role: page
@@ -395,13 +344,8 @@ groups:
           summary: etcd cluster has a confirmed split brain.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          suspected: "Wait 1 minute, because an election in progress may resolve this. If it does not, run etcd-probe-exporter check again. Do not restart or remove any member."
-          split_off: "Check whether {endpoint} was reassigned. If not, keep clients from writing to member {member}, keep every member's data, and compare both sides before you replace any member, as the runbook EtcdSplitBrain describes."
-          split_off_without_quorum: "Check whether member {member} was restored on purpose. If so, remove the lost members from the exporter's endpoints. With discovery, list that member there and restart the exporter. Otherwise, keep clients from writing to that member, and follow the runbook EtcdSplitBrain."
-          otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
+            Do now: Check that every configured endpoint belongs to the cluster. If they all do, stop all writing clients, and follow "Mitigation"
+            in the runbook EtcdSplitBrain. Do not restart or remove any member yet.
       # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
       - alert: EtcdConsistencyViolation
         expr: |-
@@ -413,14 +357,11 @@ groups:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          data_differ: "Compare the data of member {member} with the others' (etcdctl endpoint hashkv --rev). If it still differs, follow {EtcdConsistencyViolation: Mitigation}."
-          otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
+            Do now: Do not restart or defragment any member. Back up every member's data directory, then follow "Mitigation" in the runbook
+            EtcdConsistencyViolation.
       # Pages at once, and for an hour, if the whole cluster restarts at a lower revision: with the same ID, or empty with a new one.
       # An exporter that restarts with etcd cannot count that, so resets() finds the first case in the stored revisions. A reboot can rename its pod.
-      # During a split brain, the revision alternates between the two sides.
+      # The revision is that of a linearizable read, so a lagging member cannot lower it. During a split brain, it alternates between the sides.
       # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
       - alert: EtcdDataRolledBack
         expr: |-
@@ -435,10 +376,8 @@ groups:
           summary: etcd cluster went back to an earlier revision.
           description: >-
             Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour, and may have lost data.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
+            Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted.
+            Do not delete data or start a member with old data. Then follow "Mitigation" in the runbook EtcdDataRolledBack.
       # Active alarms, with the name and node of the member if it is probed.
       - record: etcd_member:etcd_probe_member_alarm:info
         expr: |-
@@ -460,16 +399,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ with or $labels.etcd_member $labels.alarm_member_id }}{{ if ne . "0" }}
             on member {{ . }}{{ end }}{{ end }} and rejects all writes.
-            Do now: ${explained_step_or}${do_now} ${data_first}{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
-          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list."
-          space_available: "Every member's database is below its quota. Check that the alarm is still active (etcdctl alarm list), then follow {DatabaseSpace: Disarm the alarm}."
-          no_space_elsewhere: "Find the member whose database is full: compare each member's size with its quota. Then follow {EtcdAlarmNoSpace: Mitigation}."
-          quota_differs: "Compare the quota of member {member} with the others', then follow {DatabaseSpace: Raise the quota; Disarm the alarm}. No data needs to be deleted."
-          fragmented: "Much of the database file is unused. Check each member's free disk space, then follow {DatabaseSpace: Defragment; Disarm the alarm}."
-          otherwise: "Follow {DatabaseSpace: Compact and defragment; Disarm the alarm}. If the database stays full or fills again, find the writer with etcd-probe-exporter db-usage on a snapshot."
+            Do now: Run etcd-probe-exporter check, which says what frees the space, then follow "Mitigation" in the runbook EtcdAlarmNoSpace.
+            ${data_first}
       # The same for the CORRUPT alarm.
       - alert: EtcdAlarmCorrupt
         expr: |-
@@ -484,22 +415,15 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ with or $labels.etcd_member $labels.alarm_member_id }}{{ if ne . "0" }}
             on member {{ . }}{{ end }}{{ end }} and rejects all writes.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          data_differ: "Compare the data of member {member} with the others' (etcdctl endpoint hashkv --rev). If it still differs, follow {EtcdAlarmCorrupt: Mitigation}."
-          data_agree: "The hashes of all members match. Check that the alarm is still active (etcdctl alarm list), then follow {EtcdAlarmCorrupt: Mitigation}."
-          alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
-          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list."
-          corrupt: "Cause not determined. Compare the members at one revision with etcdctl endpoint hashkv --rev, and read their log output. Do not restart or defragment a member yet."
-          otherwise: "Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+            Do now: Do not restart or defragment any member. Back up every member's data directory, then follow "Mitigation" in the runbook
+            EtcdAlarmCorrupt.
   - name: etcd-probe-cluster
     rules:
       # For links: the exporter whose diagnosis is used, or else any. The last operand serves alerts that have no etcd_cluster label.
       - record: etcd:exporter:info
         expr: |-
           topk by (${cluster_labels}) (1, max by (${cluster_labels, instance}) (
-            etcd:diagnosis:info > 0 and on (${cluster_labels}) etcd_probe_cluster_incident_open{${probe_selector}}
+            etcd:diagnosis:timestamp and on (${cluster_labels}) etcd_probe_cluster_incident_open{${probe_selector}}
               or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
               or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
           ))
@@ -525,10 +449,8 @@ groups:
           summary: etcd cluster cannot tolerate another member failure.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for ${for}.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Find the unavailable member with etcd-probe-exporter check, then follow {EtcdFaultToleranceExhausted: Mitigation}. Do not restart any other member."
+            Do now: Find the unavailable member with etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdFaultToleranceExhausted.
+            Do not restart any other member.
       # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
       # out, and so did either a put through every endpoint or a second one of the cluster probe. The puts are spread over the probe interval,
       # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
@@ -554,10 +476,7 @@ groups:
           summary: etcd cluster writes timed out on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes timed out on all endpoints for about ten seconds or longer. Clients may have lost their leases.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Run etcd-probe-exporter report --since 6h, and look for a backup, a snapshot or a network change at that time. Then check which clients restarted or failed over."
+            Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdClusterWritesTimedOut.
       - alert: EtcdSplitBrain
         role: ticket
         expr: |-
@@ -570,8 +489,8 @@ groups:
           summary: etcd cluster may have a split brain.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader.
-            Do now: ${explained_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdSplitBrain. Do not restart or remove any member yet.
+      # Warns if a member claims to be the leader while a quorum follows another. The last line applies if that member has no known endpoint.
       - alert: EtcdStaleLeader
         expr: |-
           max by (${alert_labels}) (
@@ -591,10 +510,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ or $labels.etcd_member $labels.etcd_endpoint "a member" }} still claims to be
             the leader after losing leadership. It cannot commit, so this is not a split brain.
-            Do now: ${member_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Read the log output of the member that still claims leadership, and check its disk (iostat -x, dmesg) and CPU. It cannot commit writes."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdStaleLeader.
       # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
       # The 4m range is shorter than the "for" duration, so a single burst does not fire. The term is absent for a moment after an election.
       - alert: EtcdFrequentLeaderChanges
@@ -616,11 +532,7 @@ groups:
           summary: etcd cluster had frequent leader changes.
           description: >-
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections within 15 minutes.
-            Do now: ${explained_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          repeated_elections: "Check the peer network (port 2380) for latency spikes and packet loss. Then check that --election-timeout is at least ten times the highest peer RTT."
-          otherwise: "Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network dashboard, then check their CPU load and throttling."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdFrequentLeaderChanges.
       - alert: EtcdTermDivergence
         expr: |-
           max by (${cluster_labels}) (etcd_probe_cluster_term_spread{${probe_selector}}) > 0
@@ -632,10 +544,7 @@ groups:
           summary: etcd members are at different raft terms.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for ${for} (currently by {{ $value }}).
-            Do now: ${explained_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdTermDivergence.
       - alert: EtcdMemberListMismatch
         expr: |-
           max by (${cluster_labels, kind}) (etcd_probe_cluster_member_mismatch{${probe_selector}}
@@ -648,17 +557,7 @@ groups:
           summary: Probed endpoints do not match the etcd member list.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}: {{ $value }}).
-            Do now: ${explained_step_or}Run etcd-probe-exporter check to see which members are affected.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          not_in_member_list: "Correct the exporter's configuration only if the member was removed on purpose: delete its endpoint. Otherwise, follow {MemberWillNotStart: Replace a member}."
-          never_started: "Read the log output of member {member}, which has never started, then follow {EtcdMemberListMismatch: Mitigation}. Keep any old data."
-          learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
-          duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
-          original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
-          foreign: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
-          lists_differ: "Run etcdctl member list against each member, and read the log output of the member whose list differs. Do not add or remove members until they agree."
-          otherwise: "Compare etcdctl member list with the exporter's endpoints, then follow {EtcdMemberListMismatch: Mitigation}."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdMemberListMismatch.
       - alert: EtcdVersionsDiffer
         expr: |-
           count by (${cluster_labels}) (max by (${cluster_labels, version}) (etcd_probe_member_info{${probe_selector},version!=""})) > 1
@@ -670,11 +569,7 @@ groups:
           summary: etcd members are running different versions.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for ${for}.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. To reach the fixed release, follow {EtcdVersionsDiffer: Mitigation}."
-          otherwise: "List the members' versions with etcd-probe-exporter check, then follow {EtcdVersionsDiffer: Mitigation}."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdVersionsDiffer.
   - name: etcd-probe-endpoint
     rules:
       # Pages if a voting member has no leader and fails linearizable reads, while the cluster serves them. Any exporter can show the latter,
@@ -698,11 +593,7 @@ groups:
           summary: etcd member accepts clients but has no leader.
           description: >-
             ${endpoint} has had no leader for ${for}. Requests through it fail, while the rest of the cluster works.
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          cut_from_peers: "Repair the peer connection of member {member}: no heartbeats reach it. Its log output shows whether the network (port 2380), a peer URL or a certificate is at fault."
-          otherwise: "Cause not determined. Read the log output of member {member} for peer connection errors (port 2380) and slow fdatasync."
+            Do now: Read its log output for peer connection errors, then follow "Mitigation" in the runbook EtcdEndpointNoLeader.
       # Pages if requests through an endpoint succeed, but its watch events keep missing the probe timeout.
       - alert: EtcdWatchStalled
         expr: |-
@@ -719,10 +610,7 @@ groups:
           summary: Watches through an etcd endpoint are not delivering events.
           description: >-
             ${endpoint} has delivered no watch events for ${for}, although writes succeed.
-            Do now: ${member_step_or}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
+            Do now: Try etcdctl watch on that endpoint, then follow "Mitigation" in the runbook EtcdWatchStalled.
       - alert: EtcdProbeExporterIsolated
         expr: |-
           count by (${exporter_labels}) (
@@ -738,10 +626,8 @@ groups:
           description: >-
             Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed for ${for},
             but the same members respond to another exporter.
-            Do now: Check this exporter's network path, credentials and CPU limit. Do not restart etcd.
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Read the failure reasons on this exporter's status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert."
+            Do now: Check this exporter's network path, credentials and CPU limit, as in "Mitigation" in the runbook EtcdProbeExporterIsolated. Do
+            not restart etcd.
       # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down. A member without a leader counts
       # unless the whole cluster is known to have none. The last line drops an exporter for which EtcdProbeExporterMisconfigured pages.
       - alert: EtcdEndpointDown
@@ -763,49 +649,7 @@ groups:
           summary: etcd endpoint is unavailable.
           description: >-
             ${endpoint} has been unavailable or flapping for ${for}.
-            Do now: ${member_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          frozen: "Check the process state and the log output of member {member} on node {node}. If it still does not respond, follow {Platforms: Restart a member}."
-          silent: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines under {MemberWillNotStart: Find the cause}."
-          catching_up: "Leave member {member} running, because a restart begins the transfer again. If it does not finish, check the disk of node {node} and its network path to the leader."
-          not_joined: "Check that the other members are running. If they are, look up the last log lines of member {member} under {MemberWillNotStart: Find the cause}. Do not restart it."
-          not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
-          restarting: "Cause not determined. Check the kernel log of node {node} for an OOM kill. Otherwise, look up the last log lines of member {member} under {MemberWillNotStart: Find the cause}."
-          down: "Read the last log lines of member {member} on node {node}, then follow {MemberWillNotStart: Start a member}."
-          down_after_disk_stall: "Repair the disk of member {member} on node {node} first if it still hangs or is very slow. Then follow {MemberWillNotStart: Start a member}."
-          down_after_split: "Keep the data of member {member}, which may have writes that the others lack. Follow {EtcdSplitBrain: Copy and compare the data}."
-          cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
-          removed: "Correct the exporter's configuration only if the removal was intended: remove {endpoint}. If it was an accident, as by a pod's stop hook, follow {MemberWillNotStart: Replace a member}."
-          closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."
-          no_backend: "Restore connectivity from {endpoint} to the members. The endpoint is a proxy or load balancer with no available backend."
-          part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
-          name_server_silent: "Repair the DNS server that the exporter uses. Do not restart the members; they may be healthy."
-          name_unknown: "Correct the host name of {endpoint} in the exporter's configuration or in DNS. If the name is right, check that its member is running: a stopped pod has no DNS record."
-          discovered: "Check the DNS record, certificate and --advertise-client-urls of member {member}. The exporter took {endpoint} from the member list."
-          wrong_scheme: "Correct the scheme of {endpoint} in the exporter's configuration: https:// if it uses TLS, otherwise http://. A load balancer without a backend can look the same."
-          not_etcd: "Correct the port of {endpoint} in the exporter's configuration. It must be etcd's client port, usually 2379."
-          no_client_certificate: "Correct the exporter's credentials: {endpoint} requires a client certificate. Set cert_file and key_file, or --cert and --key."
-          client_certificate_expired: "Renew the exporter's client certificate. The exporter reloads the files automatically, and etcd needs no change."
-          client_certificate_refused: "Correct the exporter's client certificate. It must allow client authentication and be signed by a CA that {endpoint} trusts. etcd reads its trusted CA only at startup, so follow the runbook EtcdCertificateExpiring if the CA was changed."
-          certificate_expired: "Renew the server certificate of {endpoint}, as the runbook EtcdCertificateExpiring describes for your platform. etcd loads a renewed certificate without a restart."
-          certificate_of_another_name: "Correct the exporter's configuration: address {endpoint} by a name listed in its certificate, or set server_name to such a name."
-          certificate_untrusted: "Correct the exporter's credentials: set ca_file or --cacert to the CA of {endpoint}."
-          login_rejected: "Check the --auth-token setting of member {member}: with JWT, it needs a priv-key to issue tokens. Also check that the exporter's etcd user has a password."
-          no_user: "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user."
-          unauthorized: "Correct the exporter's etcd user: check its name and password. Without a password, the user is the CN of the client certificate. Do not restart etcd."
-          permission_denied: "Correct the exporter's etcd user: it needs {permission}. As etcd's root user, run: {command}"
-          login_timeout: >-
-            Cause not determined. Check the CPU usage and limit of member {member}, and look for clients that log in for every request.
-            If neither explains it, check the disk of node {node}.
-          tls_error: "Cause not determined. Inspect the TLS handshake of {endpoint} with openssl s_client."
-          leader_changed: "Wait for the next probes. Member {member} has a leader again. If its requests still fail, read its log output."
-          defragmenting: "Wait while member {member} defragments, and do not restart it or defragment another member. If it takes longer than usual, check the disk of node {node} (iostat -x, dmesg)."
-          not_judged: "Wait for the first probes of {endpoint}. If they do not complete within one interval plus the timeout, read the exporter's log output."
-          unknown: "Cause not determined. Check the latest probe results of {endpoint}, and read the log output of member {member}."
-          unreachable: "Cause not determined. Check whether node {node} is up and etcd is running there. If so, check the firewalls and routes to {endpoint}."
-          down_with_full_disk: "Free disk space on node {node} first, outside the data directory of member {member}. Then follow {MemberWillNotStart: Start a member}."
-          otherwise: "Read the log output of member {member} on node {node} to find out why it is flapping. Do not restart the other members."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdEndpointDown.
       - alert: EtcdLeaseFailing
         role: ticket
         expr: |-
@@ -819,8 +663,7 @@ groups:
           summary: etcd lease expired early or failed to expire.
           description: >-
             ${endpoint}: a probe lease expired before its TTL or failed to expire.
-            Do now: ${member_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdLeaseFailing.
       - alert: EtcdLargePacketsLost
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_large_values_lost{${probe_selector}} == 1)
@@ -833,10 +676,7 @@ groups:
           summary: Large packets to or from an etcd endpoint are being dropped.
           description: >-
             ${endpoint}: requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
-            Do now: ${member_step_or}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
+            Do now: Find the MTU of that path, then follow "Mitigation" in the runbook EtcdLargePacketsLost.
       # Recorded because the alert reads a 9m range of it.
       - record: etcd_endpoint:etcd_probe_put_slow:ratio5m
         expr: |-
@@ -863,16 +703,8 @@ groups:
           description: >-
             ${endpoint}: {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes took longer than
             ${EtcdProbeSlowWrites.slow}, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
-            Do now: ${member_step_or_check}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          slow_no_more: "Wait. Writes through {endpoint} are completing in time again. If they slow down again, run etcd-probe-exporter report."
-          part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
-          slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
-          client_load: "Find the client that sends the additional requests to member {member}, and throttle or fix it. On node {node}, ss -tin shows the bytes for each connection."
-          cpu_starvation: "Check the CPU limit and throttling of member {member}, and the CPU load, steal time and memory pressure of node {node}. A member that waits for CPU or memory also logs slow disk warnings."
-          slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
-          otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdProbeSlowWrites.
+        dashboard: disk
   # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
   - name: etcd-probe-budget-sources
     rules:
@@ -1015,7 +847,7 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
           max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
-      # The number of failed and of slow writes in a range shorter than the "for" duration of the page and of the warning. If 90s hold only one
+      # Above 0 if a write failed, or was slow, in a range shorter than the "for" duration of the page and of the warning. If 90s hold only one
       # scrape, the 5m range is used.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
         expr: |-
@@ -1044,7 +876,7 @@ groups:
       # An outage burns the budget too, and has already paged. The alert therefore does not begin during an outage's alert, nor for 15 minutes
       # afterward unless a write failed in the last 90s, or between the last two scrapes if they are further apart. That check cannot use
       # increase90s, whose range grows with the scrape interval, so that the outage's own failures would outlast the "for" duration.
-      # If the alert fired before, it continues. It has its own group, because it can stay open for days and must hide no outage.
+      # If the alert fired before, it continues. It has its own etcd_problem, because it can stay open for days and must hide no outage.
       - alert: EtcdWriteErrorBudgetBurn
         role: page
         expr: |-
@@ -1071,10 +903,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last hour (budget
             ${EtcdWriteErrorBudgetBurn.allowed}).
-            Do now: ${explained_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+            Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdWriteErrorBudgetBurn.
       # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
       - alert: EtcdWriteErrorBudgetBurn
         role: ticket
@@ -1093,8 +922,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last 6 hours
             (budget ${EtcdWriteErrorBudgetBurn.allowed}).
-            Do now: ${explained_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Run etcd-probe-exporter report --since 6h, then follow "Mitigation" in the runbook EtcdWriteErrorBudgetBurn.
       # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
       # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
       # seconds at a time. No write fails and no endpoint changes state, but clients are still affected.
@@ -1116,10 +944,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes within an hour took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
-            Do now: ${explained_step_or_check}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdWriteLatencyBudgetBurn.
+        dashboard: disk
       # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
       - alert: EtcdWriteLatencyBudgetBurn
         role: ticket
@@ -1139,18 +965,15 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes within 6 hours took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
-            Do now: ${explained_step_or_check}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdWriteLatencyBudgetBurn.
+        dashboard: disk
   - name: etcd-probe-json-gateway
     rules:
-      # 1 once an endpoint's JSON gateway has worked, and 0 after probe.json_gateway was false. A restarted exporter has forgotten that.
+      # 1 if an endpoint's JSON gateway has worked in the last day. A restarted exporter has forgotten that.
       # It says nothing about another endpoint, which may be a load balancer that forwards only gRPC.
       - record: etcd_endpoint:etcd_probe_json_gateway:worked
         expr: |-
-          max by (${cluster_labels, etcd_endpoint}) (
-            etcd_probe_json_gateway_success{${probe_selector}} == 1 or last_over_time(etcd_endpoint:etcd_probe_json_gateway:worked[24h])
-          ) * on (${cluster_labels}) group_left () max by (${cluster_labels}) (last_over_time(etcd_probe_json_gateway_enabled{${probe_selector}}[${range_2m}]))
-            and on (${cluster_labels, etcd_endpoint}) etcd_probe_endpoint_configured{${probe_selector}}
+          max by (${cluster_labels, etcd_endpoint}) (max_over_time(etcd_probe_json_gateway_success{${probe_selector}}[1d]))
       # Pages if a gateway that is expected to work fails, and none works. A rejected common name depends on the exporter's own certificate, so it
       # counts only if probe.json_gateway is true. The second operand keeps the page firing while nothing is known about the gateways, until the
       # cluster has been absent for ten minutes from exporters that are not down.
@@ -1181,16 +1004,9 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the JSON gateway works on no endpoint, so clients such as Patroni and APISIX cannot reach etcd.
             If no client needs it, set probe.json_gateway to false in the exporter, which ends this alert.
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          json_gateway_disabled: "Check whether the JSON gateway is turned off in the flags or the configuration file of member {member}, and pause any rollout of that change. Then follow {EtcdJsonGatewayFailing: Mitigation}."
-          json_gateway_hung: "Compare the number of watches on member {member} with its max-concurrent-streams. Then follow {EtcdJsonGatewayFailing: Mitigation}."
-          json_gateway_unreachable: "Check whether listen-client-http-urls has moved the JSON gateway of member {member} to another port. Then follow {EtcdJsonGatewayFailing: Mitigation}."
-          json_gateway_common_name: "Check whether the certificates of the JSON gateway's clients have a common name, as the exporter's does. Then follow {EtcdJsonGatewayFailing: Mitigation}."
-          otherwise: "Read the JSON gateway's response on the status page or with etcd-probe-exporter check. Then follow {EtcdJsonGatewayFailing: Mitigation}."
-      # Warns for the same failure while another gateway works. A rejected common name warns only until the exporter restarts, because enabling
-      # authentication causes it even if no client uses the gateway.
+            Do now: Run etcd-probe-exporter check --probe.json-gateway=true, then follow "Mitigation" in the runbook EtcdJsonGatewayFailing.
+      # Warns for the same failure on one endpoint, unless the page fires. A rejected common name warns only until the exporter restarts, because
+      # enabling authentication causes it even if no client uses the gateway.
       - alert: EtcdJsonGatewayFailing
         role: ticket
         expr: |-
@@ -1213,8 +1029,7 @@ groups:
           description: >-
             ${endpoint}: reads through the JSON gateway fail, while gRPC works.{{ if eq $labels.reason "common_name" }} etcd rejects the
             exporter's certificate for its common name. That depends on the caller's certificate, so other clients may be unaffected.{{ end }}
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Run etcd-probe-exporter check --probe.json-gateway=true, then follow "Mitigation" in the runbook EtcdJsonGatewayFailing.
   - name: etcd-probe-upkeep
     rules:
       # Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
@@ -1238,11 +1053,8 @@ groups:
           summary: etcd database is at or near its quota.
           description: >-
             ${endpoint}: the database is at {{ $value | humanizePercentage }} of its quota.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          not_compacted: "The history is not being compacted. Check whether an API server should do that, then follow {DatabaseSpace: Compact and defragment; Enable auto-compaction}."
-          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow {EtcdDatabaseFillingUp: Mitigation}."
+            Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.
+        dashboard: disk
       # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp
         role: ticket
@@ -1261,8 +1073,8 @@ groups:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
             ${endpoint}: the database ${reaches_quota}.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.
+        dashboard: disk
       # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
       - alert: EtcdDatabaseGrowing
         expr: |-
@@ -1281,10 +1093,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's
             growth rate.
-            Do now: Check that compaction runs. If it does, find the client whose data grows.
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check whether cluster {cluster} is being compacted. If not, follow {DatabaseSpace: Enable auto-compaction}. Otherwise, find the client whose data keeps growing."
+            Do now: Check that compaction runs, then follow "Mitigation" in the runbook EtcdDatabaseGrowing.
+        dashboard: disk
       - alert: EtcdWatchStarved
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds{${probe_selector}} >= 0.5)
@@ -1297,10 +1107,8 @@ groups:
           summary: Large range reads are delaying watches on an etcd endpoint.
           description: >-
             ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check whether member {member} has a separate HTTP listener (listen-client-http-urls). If not, follow {EtcdWatchStarved: Mitigation}."
+            Do now: Check whether the member sets listen-client-http-urls. If not, follow "Mitigation" in the runbook EtcdWatchStarved.
+      # Warns if a learner is far behind the highest applied index, or has been a learner for an hour.
       - alert: EtcdLearnerLagging
         expr: |-
           max by (${cluster_labels}) (etcd_probe_member_raft_applied_index{${probe_selector}}) - on (${cluster_labels}) group_right
@@ -1320,10 +1128,7 @@ groups:
           description: >-
             ${endpoint} {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries behind (threshold
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check whether member {member} has caught up with the leader (etcdctl endpoint status), then follow {EtcdLearnerLagging: Mitigation}."
+            Do now: Compare its raft index with the leader's, then follow "Mitigation" in the runbook EtcdLearnerLagging.
       # The time until the first expiry in a member's chain, which includes its own certificate, and until that of the exporter's certificate.
       # An isolated exporter may still report one that has been renewed.
       - record: etcd_endpoint:etcd_probe_certificate_remaining:seconds
@@ -1359,13 +1164,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of
             {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} ${expires}.
-            Do now: Renew it, as the runbook describes for your platform.
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
-          peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
-          credentials: "Correct the exporter's credential files: the CA, certificate and key must match. The exporter reloads them automatically."
-          otherwise: "Renew the exporter's client certificate for cluster {cluster}. The exporter reloads the files automatically."
+            Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.
       - alert: EtcdCertificateExpiring
         role: ticket
         expr: |-
@@ -1380,8 +1179,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of
             {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} ${expires}.
-            Do now: Renew it, as the runbook describes for your platform.
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Renew it, as in "Mitigation" in the runbook EtcdCertificateExpiring.
       # Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
       # on every node.
       # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
@@ -1400,11 +1198,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup matching {{ $labels.pattern }} is
             {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches {{ $labels.pattern }}{{ else }}the
             exporter cannot list {{ $labels.pattern }}{{ end }}.
-            Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
-          otherwise: "Take a manual backup of cluster {cluster}, as the runbook describes for your platform. Then find out why the scheduled backup is missing."
+            Do now: Check the backup job and its directory, then follow "Mitigation" in the runbook EtcdBackupOld.
       - alert: EtcdBackupSmall
         expr: |-
           max by (${cluster_labels, pattern}) (etcd_probe_backup_newest_size_bytes{${probe_selector}} > 0)
@@ -1418,7 +1212,4 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the newest backup matching {{ $labels.pattern }} is {{ $value | humanizePercentage }} of the
             usual size.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Verify the checksum of the latest backup of cluster {cluster}. If it is wrong, take a new backup."
+            Do now: Verify the checksum of that backup, then follow "Mitigation" in the runbook EtcdBackupSmall.

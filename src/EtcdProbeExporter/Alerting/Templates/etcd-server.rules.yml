@@ -1,122 +1,65 @@
 ## etcd-probe.rules.yml explains the format, and phrases.yml the ${...} placeholders.
 # Alerts based on etcd's own metrics. Each member is evaluated separately. If the metrics are scraped through the exporter (/sd/etcd), these
-# alerts cannot fire while the exporter is down, and EtcdClusterNotMonitored pages instead.
+# alerts cannot fire while the exporter is down. EtcdClusterNotMonitored covers that case.
 # The exceptions that use the exporter's metrics, and its diagnosis, need the etcd_cluster and etcd_endpoint labels that /sd/etcd adds.
 #
-# The first and the last line of an alert's expression only set the node label. It is that of the target, or else the host in the instance label.
-# A template under "labels" would be shorter, but Prometheus cannot restore such an alert after a restart, and would start its "for" duration
-# again (QueryForStateSeries in rules/alerting.go).
+# The lines "label_replace(label_join(" and '"node", ...' around an expression only set the node label. It is that of the target, or else the host
+# in the instance label. A template under "labels" would be shorter, but Prometheus cannot restore such an alert after a restart, and would start
+# its "for" duration again (QueryForStateSeries in rules/alerting.go).
 groups:
-  ## This group has the 20 rules that Mimir allows. Prometheus keeps the state of an alert across a reload only within its file and group.
+  ## Mimir allows 20 rules in a group. Prometheus keeps the state of an alert across a reload only within its file and group.
   ## MinimalRulesTests compares each expression with that in minimal.yml.
-  # The disks: first the measurements, which keep every label of the target, and then the alerts.
+  # The disks. Each alert follows its measurements, because it would otherwise read those of the previous evaluation.
   # A slow disk lasts for days, with calm minutes in between. Its alerts therefore have a long keep_firing_for, so that they notify once.
   - name: etcd-server
     rules:
       # The p99 over five minutes. It is interpolated within buckets that double in size, so steady 17ms operations give a p99 of almost 32ms.
       - record: instance:etcd_wal_fsync_seconds:p99
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}]))
-      - record: instance:etcd_backend_commit_seconds:p99
-        expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}]))
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])),
+          ${end_with_node}
       # The mean over five minutes. The _sum and _count series are optional in all rules.
       - record: instance:etcd_wal_fsync_seconds:mean
         expr: |-
-          rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}])
-            / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])
-      - record: instance:etcd_backend_commit_seconds:mean
-        expr: |-
-          rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}])
-            / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])
+          ${with_node}
+            rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}])
+              / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]),
+          ${end_with_node}
       ## The ranges [1m30s] and [1m15s] are literals, because they must not grow with scrape_interval.
       # The slowest recent operation took at least this long: the lower bound of its bucket, or the mean between the last two scrapes if that is
       # higher. The first irate() applies if the range holds only one scrape.
       # The range is shorter than the "for" duration of the page, so one hiccup does not page. It is longer than a minute, so a disk that is slow
-      # every minute does. For commits, it is 75s, so that one minute of other I/O on the node does not page.
+      # every minute does.
       - record: instance:etcd_wal_fsync_seconds:recent_max
         expr: |-
-          max without (le) (
-            histogram_quantile(1,
-              rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])
-            ) / 2
-            or label_replace(
-              irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]),
-              "le", "mean", "", ""
-            )
-          )
-      - record: instance:etcd_backend_commit_seconds:recent_max
-        expr: |-
-          max without (le) (
-            histogram_quantile(1,
-              rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[1m15s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])
-            ) / 2
-            or label_replace(
-              irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]),
-              "le", "mean", "", ""
-            )
-          )
+          ${with_node}
+            max without (le) (
+              histogram_quantile(1,
+                rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])
+              ) / 2
+              or label_replace(
+                irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]),
+                "le", "mean", "", ""
+              )
+            ),
+          ${end_with_node}
       # The operations in two minutes that took longer than le seconds. A disk completes few operations while it stalls, so the p99 of a busy
       # member misses them. Prometheus extrapolates the number, so two operations give about 2.3.
       - record: instance_le:etcd_wal_fsyncs_above:increase2m
         expr: |-
-          120 * (
-            rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}])
-              - ignoring (le) group_right () rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_2m}])
-          )
-      - record: instance_le:etcd_backend_commits_above:increase2m
-        expr: |-
-          120 * (
-            rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}])
-              - ignoring (le) group_right () rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_2m}])
-          )
-      # The same in an hour. The last line requires the same number of samples in every bucket, because a missing sample would look like stalls.
-      - record: instance_le:etcd_wal_fsyncs_above:increase1h
-        expr: |-
-          increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[1h])
-            - ignoring (le) group_right () increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1h])
-            and ignoring (le) stddev without (le) (count_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1h])) == 0
-      # The fsyncs that took over 8.192s, the highest bucket bound, in 5 and in 15 minutes. Each is the lower of two counts.
-      # The first is too high if a bucket lacks samples, as with remote write or relabeling. The second uses only the scrapes that have both buckets,
-      # but is too high on VictoriaMetrics, which takes a new target's small total for an increase.
-      # A recorded counter cannot replace the subquery: with evaluations a minute apart, it would miss stalls that the scrapes show.
-      - record: instance:etcd_wal_fsyncs_above_8s:increase5m
-        expr: |-
-          min without (le) (
-            increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}])
-              - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[${range_5m}])
-            or increase((
-              ${stalled_fsyncs}
-            )[${range_5m}:5s])
-          )
-      - record: instance:etcd_wal_fsyncs_above_8s:increase15m
-        expr: |-
-          min without (le) (
-            increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[15m])
-              - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[15m])
-            or increase((
-              ${stalled_fsyncs}
-            )[15m:5s])
-          )
-      # The node of each target that was scraped in the last hour. It has a label of its own, because targets can differ only in their node label.
-      - record: instance:etcd_node:info
-        expr: |-
-          group by (job, instance, node, found_node) (label_replace(
-            label_join(
-              last_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[1h])
-                or last_over_time(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}[1h]),
-              "found_node", ";", "node", "instance"
+          ${with_node}
+            120 * (
+              rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}])
+                - ignoring (le) group_right () rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_2m}])
             ),
-            "found_node", "$1$2", "found_node", `${node_or_host}`
-          ))
+          ${end_with_node}
       # Warns if the p99 is above the threshold. Because the p99 is interpolated, it must reach the next bucket bound, unless the mean is that high too.
       - alert: EtcdWalFsyncSlow
         role: ticket
         expr: |-
-          ${join_node}
-            instance:etcd_wal_fsync_seconds:p99{${etcd_selector}} > ${EtcdWalFsyncSlow.ticket}
-              and (instance:etcd_wal_fsync_seconds:p99 >= ${EtcdWalFsyncSlow.ticket in disk_bounds} or instance:etcd_wal_fsync_seconds:mean > ${EtcdWalFsyncSlow.ticket})
-          ${end_join_node}
+          instance:etcd_wal_fsync_seconds:p99{${etcd_selector}} > ${EtcdWalFsyncSlow.ticket}
+            and (instance:etcd_wal_fsync_seconds:p99 >= ${EtcdWalFsyncSlow.ticket in disk_bounds} or instance:etcd_wal_fsync_seconds:mean > ${EtcdWalFsyncSlow.ticket})
         for: 10m
         keep_firing_for: 1h
         labels:
@@ -126,22 +69,18 @@ groups:
           summary: etcd member WAL fsync latency was high.
           description: >-
             ${member}: p99 WAL fsync latency was about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold ${EtcdWalFsyncSlow.ticket}).
-            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        ## SlowDiskStep has the same three parts, and answers the two conditions from the members' metrics.
-        first_steps: &slow_disk_steps
-          otherwise: "If member {member} is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of node {node}: find the process or the limit that slows it."
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. ${unless_data_differs}
+        dashboard: disk
       # Pages if the p99 is above the threshold, or three fsyncs in two minutes took longer than the next bucket bound. A recent fsync must have
       # reached the threshold too, which ends the condition soon after a single hiccup.
       - alert: EtcdWalFsyncSlow
         role: page
         expr: |-
-          ${join_node}
-            instance:etcd_wal_fsync_seconds:recent_max{${etcd_selector}} >= ${EtcdWalFsyncSlow.page} and ignoring (le) (
-              instance:etcd_wal_fsync_seconds:p99 > ${EtcdWalFsyncSlow.page}
-                or instance_le:etcd_wal_fsyncs_above:increase2m{le="${EtcdWalFsyncSlow.page in disk_bounds}"} > 2.4
-            )
-          ${end_join_node}
+          instance:etcd_wal_fsync_seconds:recent_max{${etcd_selector}} >= ${EtcdWalFsyncSlow.page} and ignoring (le) (
+            instance:etcd_wal_fsync_seconds:p99 > ${EtcdWalFsyncSlow.page}
+              or instance_le:etcd_wal_fsyncs_above:increase2m{le="${EtcdWalFsyncSlow.page in disk_bounds}"} > 2.4
+          )
         for: 2m
         keep_firing_for: 30m
         labels:
@@ -151,75 +90,48 @@ groups:
           summary: etcd member WAL fsync latency was very high.
           description: >-
             ${member}: the slowest WAL fsyncs took at least {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
-            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
-      # Warns at once after an fsync of over 8s. Kubernetes's controllers and Patroni give up their leases after 10s.
-      - alert: EtcdWalFsyncStalled
-        role: ticket
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. ${unless_data_differs}
+        dashboard: disk
+      # The same four measurements for backend commits. The range of recent_max is 75s, so that one minute of other I/O on the node does not page.
+      - record: instance:etcd_backend_commit_seconds:p99
         expr: |-
-          ${join_node}
-            instance:etcd_wal_fsyncs_above_8s:increase5m{${etcd_selector}} >= 1
-          ${end_join_node}
-        keep_firing_for: 1h
-        labels:
-          severity: warning
-          etcd_problem: slowness
-        annotations:
-          summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
-          description: >-
-            ${member}: a WAL fsync stalled for over 8s. Clients may have lost their leases.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check the kernel log of node {node}, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
-      # Pages for the third such fsync in 15m.
-      - alert: EtcdWalFsyncStalled
-        role: page
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])),
+          ${end_with_node}
+      - record: instance:etcd_backend_commit_seconds:mean
         expr: |-
-          ${join_node}
-            instance:etcd_wal_fsyncs_above_8s:increase15m{${etcd_selector}} >= 3
-          ${end_join_node}
-        keep_firing_for: 30m
-        labels:
-          severity: critical
-          etcd_problem: slowness
-        annotations:
-          summary: etcd member WAL fsync kept stalling for long enough that clients can lose their leases.
-          description: >-
-            ${member}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s within 15 minutes. Clients may have lost their leases.
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      ## The stalls label keeps this alert apart from the other warning of the same name.
-      # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
-      - alert: EtcdWalFsyncStalled
-        role: recurring
+          ${with_node}
+            rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}])
+              / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]),
+          ${end_with_node}
+      - record: instance:etcd_backend_commit_seconds:recent_max
         expr: |-
-          ${join_node}
+          ${with_node}
             max without (le) (
-              instance_le:etcd_wal_fsyncs_above:increase1h{${etcd_selector},le="${EtcdWalFsyncStalled.longer_than in disk_bounds}"} >= 30
-                or instance_le:etcd_wal_fsyncs_above:increase1h{${etcd_selector},le="4.096"} >= 3
-            )
-          ${end_join_node}
-        keep_firing_for: 1h
-        labels:
-          severity: warning
-          etcd_problem: slowness
-          stalls: recurring
-        annotations:
-          summary: etcd member WAL fsync stalled repeatedly.
-          description: >-
-            ${member}: at least {{ $value | printf "%.0f" }} WAL fsyncs stalled within an hour.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+              histogram_quantile(1,
+                rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[1m15s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])
+              ) / 2
+              or label_replace(
+                irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]),
+                "le", "mean", "", ""
+              )
+            ),
+          ${end_with_node}
+      - record: instance_le:etcd_backend_commits_above:increase2m
+        expr: |-
+          ${with_node}
+            120 * (
+              rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}])
+                - ignoring (le) group_right () rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_2m}])
+            ),
+          ${end_with_node}
       # The warning of EtcdWalFsyncSlow, for backend commits.
       - alert: EtcdBackendCommitSlow
         role: ticket
         expr: |-
-          ${join_node}
-            instance:etcd_backend_commit_seconds:p99{${etcd_selector}} > ${EtcdBackendCommitSlow.ticket}
-              and (instance:etcd_backend_commit_seconds:p99 >= ${EtcdBackendCommitSlow.ticket in disk_bounds} or instance:etcd_backend_commit_seconds:mean > ${EtcdBackendCommitSlow.ticket})
-          ${end_join_node}
+          instance:etcd_backend_commit_seconds:p99{${etcd_selector}} > ${EtcdBackendCommitSlow.ticket}
+            and (instance:etcd_backend_commit_seconds:p99 >= ${EtcdBackendCommitSlow.ticket in disk_bounds} or instance:etcd_backend_commit_seconds:mean > ${EtcdBackendCommitSlow.ticket})
         for: 10m
         keep_firing_for: 1h
         labels:
@@ -229,20 +141,18 @@ groups:
           summary: etcd member backend commit latency was high.
           description: >-
             ${member}: p99 backend commit latency was about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold ${EtcdBackendCommitSlow.ticket}).
-            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps: *slow_disk_steps
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. ${unless_data_differs}
+        dashboard: disk
       # The page of EtcdWalFsyncSlow, for backend commits. The three slow commits must take four times the threshold, because a commit makes two
       # fdatasync calls, and compactions prolong single commits.
       - alert: EtcdBackendCommitSlow
         role: page
         expr: |-
-          ${join_node}
-            instance:etcd_backend_commit_seconds:recent_max{${etcd_selector}} >= ${EtcdBackendCommitSlow.page} and ignoring (le) (
-              instance:etcd_backend_commit_seconds:p99 > ${EtcdBackendCommitSlow.page}
-                or instance_le:etcd_backend_commits_above:increase2m{le="${4 * EtcdBackendCommitSlow.page in disk_bounds}"} > 2.4
-            )
-          ${end_join_node}
+          instance:etcd_backend_commit_seconds:recent_max{${etcd_selector}} >= ${EtcdBackendCommitSlow.page} and ignoring (le) (
+            instance:etcd_backend_commit_seconds:p99 > ${EtcdBackendCommitSlow.page}
+              or instance_le:etcd_backend_commits_above:increase2m{le="${4 * EtcdBackendCommitSlow.page in disk_bounds}"} > 2.4
+          )
         for: 2m
         keep_firing_for: 30m
         labels:
@@ -252,23 +162,110 @@ groups:
           summary: etcd member backend commit latency was very high.
           description: >-
             ${member}: the slowest backend commits took at least {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
-            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Run etcd-probe-exporter check, which says whether a leadership transfer helps, then follow "Mitigation" in the runbook
+            EtcdWalFsyncSlow. ${unless_data_differs}
+        dashboard: disk
+      # The fsyncs in an hour that took longer than le seconds. Every bucket must have the same number of samples, because a missing sample would
+      # look like stalls.
+      - record: instance_le:etcd_wal_fsyncs_above:increase1h
+        expr: |-
+          ${with_node}
+            increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[1h])
+              - ignoring (le) group_right () increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1h])
+              and ignoring (le) stddev without (le) (count_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1h])) == 0,
+          ${end_with_node}
+      # The fsyncs that took over 8.192s, the highest bucket bound, in 5 and in 15 minutes. Each is the lower of two counts.
+      # The first is too high if a bucket lacks samples, as with remote write or relabeling. The second uses only the scrapes that have both buckets,
+      # but is too high on VictoriaMetrics, which takes a new target's small total for an increase.
+      # A recorded counter cannot replace the subquery: with evaluations a minute apart, it would miss stalls that the scrapes show.
+      - record: instance:etcd_wal_fsyncs_above_8s:increase5m
+        expr: |-
+          ${with_node}
+            min without (le) (
+              increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}])
+                - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[${range_5m}])
+              or increase((
+                ${stalled_fsyncs}
+              )[${range_5m}:5s])
+            ),
+          ${end_with_node}
+      - record: instance:etcd_wal_fsyncs_above_8s:increase15m
+        expr: |-
+          ${with_node}
+            min without (le) (
+              increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[15m])
+                - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[15m])
+              or increase((
+                ${stalled_fsyncs}
+              )[15m:5s])
+            ),
+          ${end_with_node}
+      ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
+      # Warns at once after an fsync of over 8s. Kubernetes's controllers and Patroni give up their leases after 10s.
+      - alert: EtcdWalFsyncStalled
+        role: ticket
+        expr: |-
+          instance:etcd_wal_fsyncs_above_8s:increase5m{${etcd_selector}} >= 1
+        keep_firing_for: 1h
+        labels:
+          severity: warning
+          etcd_problem: slowness
+        annotations:
+          summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
+          description: >-
+            ${member}: a WAL fsync stalled for over 8s. Clients may have lost their leases.
+            Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.
+        dashboard: disk
+      # Pages for the third such fsync in 15m.
+      - alert: EtcdWalFsyncStalled
+        role: page
+        expr: |-
+          instance:etcd_wal_fsyncs_above_8s:increase15m{${etcd_selector}} >= 3
+        keep_firing_for: 30m
+        labels:
+          severity: critical
+          etcd_problem: slowness
+        annotations:
+          summary: etcd member WAL fsync kept stalling for long enough that clients can lose their leases.
+          description: >-
+            ${member}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s within 15 minutes. Clients may have lost their leases.
+            Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.
+        dashboard: disk
+      ## The stalls label keeps this alert apart from the other warning of the same name.
+      # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
+      - alert: EtcdWalFsyncStalled
+        role: recurring
+        expr: |-
+          max without (le) (
+            instance_le:etcd_wal_fsyncs_above:increase1h{${etcd_selector},le="${EtcdWalFsyncStalled.longer_than in disk_bounds}"} >= 30
+              or instance_le:etcd_wal_fsyncs_above:increase1h{${etcd_selector},le="4.096"} >= 3
+          )
+        keep_firing_for: 1h
+        labels:
+          severity: warning
+          etcd_problem: slowness
+          stalls: recurring
+        annotations:
+          summary: etcd member WAL fsync stalled repeatedly.
+          description: >-
+            ${member}: at least {{ $value | printf "%.0f" }} WAL fsyncs stalled within an hour.
+            Do now: Check the kernel log and the storage of its node, then follow "Mitigation" in the runbook EtcdWalFsyncStalled.
+        dashboard: disk
       # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
       # fsync adds no sample to the histogram, so the latency alerts cannot see it.
       # The member must have had a leader for the whole range, because after a partition heals, it sees the leader a few seconds before entries
       # arrive. With --unsafe-no-fsync, a member keeps committing proposals without fsyncs. If the exporter finds that no entries reach the member,
-      # EtcdEndpointWriteStalled fires instead.
+      # EtcdEndpointWriteStalled fires instead. If one job scrapes several clusters, their targets need a cluster or etcd_cluster label.
       - alert: EtcdDiskStalled
         role: fsyncs
         expr: |-
-          ${join_node}
+          ${with_node}
             delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) <= 0
               and ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}]) == 0
               and min_over_time(etcd_server_has_leader{${etcd_selector}}[${range_2m}]) == 1
               and on (${job, cluster, cluster_labels}) delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) > 0
-              unless on (${cluster_labels, etcd_endpoint}) last_over_time(etcd_probe_endpoint_cause_info{${probe_selector},cause="entries_lost"}[${range_2m}])
-          ${end_join_node}
+              unless on (${cluster_labels, etcd_endpoint}) last_over_time(etcd_probe_endpoint_cause_info{${probe_selector},cause="entries_lost"}[${range_2m}]),
+          ${end_with_node}
         for: 30s
         labels:
           severity: critical
@@ -277,8 +274,8 @@ groups:
           summary: etcd member disk is stalled.
           description: >-
             ${member} has completed no WAL fsync for ${range_2m} while the cluster keeps committing. A disk write is likely blocked.
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Check the disk and the kernel log of its node, then follow "Mitigation" in the runbook EtcdDiskStalled.
+        dashboard: disk
   # Whether the disk alerts have data.
   - name: etcd-server-scrapes
     rules:
@@ -324,10 +321,8 @@ groups:
           summary: The disk alerts of an etcd cluster have no data.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check that Prometheus scrapes every member (job kv-members) and keeps both histograms."
+            Do now: Check that Prometheus scrapes every member, as in "Mitigation" in the runbook EtcdDiskMetricsMissing.
+        dashboard: disk
       ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
       - alert: EtcdProbeBucketsMissing
         role: etcd
@@ -343,10 +338,8 @@ groups:
           summary: Classic histogram buckets are missing for an etcd member.
           description: >-
             ${member} has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
-            Do now: Enable classic histograms in the scrape job, as the runbook describes.
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
+            Do now: Enable classic histograms in the scrape job, as in "Mitigation" in the runbook EtcdProbeBucketsMissing.
+        dashboard: disk
   # The peer network, watchers, open files and the size of the database.
   - name: etcd-server-resources
     rules:
@@ -366,10 +359,8 @@ groups:
           summary: etcd leader sent heartbeats late.
           description: >-
             ${member} sent {{ $value | printf "%.0f" }} heartbeats late within 15 minutes.
-            Do now: ${member_step_or_check}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
+            Do now: Run etcd-probe-exporter check, then follow "Mitigation" in the runbook EtcdHeartbeatsLate.
+        dashboard: disk
       # Half of etcd's samples include the DNS, TCP and TLS setup of a new connection (etcd-io/etcd#17837), so the quantile is one from the lower
       # half. It must be in the threshold's bucket or above. Within that bucket, the mean must exceed the threshold too.
       - alert: EtcdPeerNetworkSlow
@@ -390,11 +381,8 @@ groups:
           summary: etcd peer round-trip time was high.
           description: >-
             ${member}: the RTT to peer {{ $labels.To }} was about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold ${EtcdPeerNetworkSlow.ticket}).
-            Do now: ${explained_step_or_default}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          slow_peer_link: "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. Do not restart member {member}."
-          otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members."
+            Do now: Check the network link of its node, then follow "Mitigation" in the runbook EtcdPeerNetworkSlow.
+        dashboard: disk
       - alert: EtcdWatchersSlow
         expr: |-
           ${with_node}
@@ -409,10 +397,7 @@ groups:
           summary: etcd member has slow watchers.
           description: >-
             ${member} has had slow watchers or pending watch events for ${for} (currently {{ $value | printf "%.0f" }}).
-            Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client.
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Find the client that is not reading its watches: on node {node}, ss -tn shows a full Send-Q. Restart that client, not the member."
+            Do now: Find the client that is not reading its watches, then follow "Mitigation" in the runbook EtcdWatchersSlow.
       ## reservedInternalFDNum and LimitListener in etcd's server/embed/etcd.go.
       # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
       # etcd_server_has_leader selects the members.
@@ -429,10 +414,8 @@ groups:
           summary: etcd member is running out of file descriptors.
           description: >-
             ${member} is using {{ $value | humanizePercentage }} of the file descriptors available for client connections.
-            Do now: Find the client that holds the most connections (ss -tn on the node), and fix it.
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or follow {EtcdOpenFilesHigh: Mitigation}."
+            Do now: Find the client that holds the most connections, then follow "Mitigation" in the runbook EtcdOpenFilesHigh.
+        dashboard: disk
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
@@ -447,10 +430,8 @@ groups:
           summary: etcd leader is failing to send a snapshot.
           description: >-
             ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
-            Do now: ${explained_step_or}Search the log output of both members for database snapshot.{{ end }}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
+            Do now: Read both members' log output, then follow "Mitigation" in the runbook EtcdSnapshotSendFailing.
+        dashboard: disk
       # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
       - alert: EtcdDatabaseQuotaLow
         expr: |-
@@ -465,11 +446,8 @@ groups:
           summary: etcd database is running out of quota.
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
-            Do now: ${member_step_or_default}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          not_compacted: "The history is not being compacted. Check whether an API server should do that, then follow {DatabaseSpace: Compact and defragment; Enable auto-compaction}."
-          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow {EtcdDatabaseQuotaLow: Mitigation}."
+            Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseQuotaLow.
+        dashboard: disk
       # Pages if a member's database file has almost reached its quota. Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp
         role: etcd_page
@@ -486,8 +464,8 @@ groups:
           summary: etcd database is at or near its quota.
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.
+        dashboard: disk
       # Warns if the growth rates of both the last hour and the last 15m would reach the quota soon. Skipped if the exporter reports the quota.
       - alert: EtcdDatabaseFillingUp
         role: etcd_ticket
@@ -505,8 +483,8 @@ groups:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
             ${member}: the database ${reaches_quota}.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Find what fills the database, then follow "Mitigation" in the runbook EtcdDatabaseFillingUp.
+        dashboard: disk
       # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseGrowing
         role: etcd
@@ -526,8 +504,8 @@ groups:
           summary: etcd database is projected to reach its quota within days.
           description: >-
             ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
-            Do now: Check that compaction runs. If it does, find the client whose data grows.
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+            Do now: Check that compaction runs, then follow "Mitigation" in the runbook EtcdDatabaseGrowing.
+        dashboard: disk
       - alert: EtcdDatabaseFragmented
         expr: |-
           ${with_node}
@@ -543,10 +521,8 @@ groups:
           summary: etcd database is highly fragmented.
           description: >-
             ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Check the free disk space of member {member}. During low traffic, follow {DatabaseSpace: Defragment}."
+            Do now: Check the free disk space of the member. During low traffic, follow "Defragment" in the runbook DatabaseSpace.
+        dashboard: disk
   # The clients' own requests, including those through the JSON gateway. etcd counts the exporters' requests too, so each alert first subtracts
   # the most that those can contribute. A target that matches no probed cluster gets the highest figure of any cluster.
   - name: etcd-server-clients
@@ -618,10 +594,8 @@ groups:
           summary: etcd member keeps failing or rejecting client requests.
           description: >-
             ${member} has failed or rejected {{ $labels.grpc_method }} requests for ${for} (at least {{ $value | printf "%.1f" }} per second).
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Find the gRPC code and the client, as in {EtcdClientRequestsFailing: Diagnosis}. If the method is Authenticate, check the clients' passwords."
+            Do now: Find the gRPC code and the client, as in "Diagnosis" in the runbook EtcdClientRequestsFailing. If the method is Authenticate,
+            check the clients' passwords.
       # The same for requests that take over 500ms, with a minimum of 30 a minute.
       - alert: EtcdClientRequestsSlow
         expr: |-
@@ -641,7 +615,4 @@ groups:
           summary: etcd member served client requests slowly.
           description: >-
             ${member}: at least {{ $value | printf "%.1f" }} {{ $labels.grpc_method }} requests per second took over 500ms.
-            Do now: ${do_now}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Run etcd-probe-exporter check. If it reports no slowness, search the log output of member {member} for took too long, which names the keys."
+            Do now: Search its log output for took too long, then follow "Mitigation" in the runbook EtcdClientRequestsSlow.

@@ -1,6 +1,7 @@
 # Shared snippets for the ${...} placeholders in the rule templates. A YAML list defines a label set or bounds. The generator also provides these
 # placeholders, and rejects any other:
-#   ${KEY}                        a value from settings.yml, as a number in expressions and with its unit in descriptions
+#   ${KEY}                        a value from settings.yml, as a number in expressions and with its unit in descriptions. A list of names
+#                                 becomes a quoted regular expression.
 #   ${KEY in disk_bounds}         the first number in a list that is not below the setting, or else the last. ${4 * KEY in ...} multiplies it first.
 #   METRIC{${probe_selector}}     the user's matchers for a metric of the exporter. Further matchers follow a comma: {${probe_selector},a="b"}
 #   METRIC{${etcd_selector}}      the same for a metric of etcd, or a recorded measurement of a disk. Other recorded series lack the labels.
@@ -10,7 +11,6 @@
 #   ${cluster_matchers}           etcd_cluster=%q and so on, for printf in an annotation. ${cluster_values} are the alert's values for it.
 #   ${name}                       the alert name
 #   ${for}                        the rule's "for" duration, in words
-#   ${do_now}                     the default among the alert's first_steps
 #
 # Routes group alerts by the constant label etcd_problem, whose values docs/alerting.md defines.
 
@@ -20,8 +20,8 @@ exporter_labels: [job, instance, cluster_labels]
 series_labels: [job, instance, cluster_labels, etcd_endpoint]
 alert_labels: [cluster_labels, etcd_endpoint, etcd_member, node]
 
-# The labels that identify one set of shards. All releases of the Helm chart share a job, so the Prometheus Operator's namespace and service
-# labels are needed too. The exporter's own series have no etcd_cluster label, but they can have the other cluster_labels.
+# The labels that identify one set of exporters, such as shards. All releases of the Helm chart share a job, so the Prometheus Operator's
+# namespace and service labels are needed too. The exporter's own series have no etcd_cluster label, but they can have the other cluster_labels.
 shard_labels: [job, namespace, service, cluster_labels]
 
 # Arguments for label_replace. The Helm chart overwrites the namespace label of every alert, and a rule fails if two of its alerts end up with
@@ -54,21 +54,6 @@ own_certificate_or_dns_fails: |-
 # Follows "unless timestamp(METRIC)", and drops a series that has disappeared without a staleness marker. With remote write, the samples of a
 # scrape arrive at different times, so this allows for one more scrape.
 before_last_scrapes: '+ 1.5 * ${scrape_interval} < on (job, instance) group_left () max by (job, instance) (timestamp(up))'
-
-# The exporters whose frequent scrapes have just stopped. Prometheus writes no staleness markers when a whole job is removed (endOfRunStaleness in
-# scrape/scrape.go). The age of the last sample would also match samples that arrive late, but the recorded time of those keeps advancing.
-# The ranges are fixed, because the second line matches only where scrapes and evaluations are less than 30s apart.
-scrapes_have_stopped: |-
-  (changes(instance:etcd_probe_scrape:timestamp{etcd_cluster=""}[45s]) == 0
-          and changes(instance:etcd_probe_scrape:timestamp{etcd_cluster=""}[1m] offset 150s) >= 2)
-
-# Drops every series while any exporter is scraped, which is at least every two minutes, or has a target whose scrapes fail.
-while_no_exporter_has_a_target: |-
-  unless on () (
-        (timestamp(etcd_probe_exporter_build_info{${probe_selector}}) > time() - 150 or timestamp(etcd_probe_endpoint_configured{${probe_selector}}) > time() - 150)
-          unless on (job, instance) ${scrapes_have_stopped}
-          or up == 0 and timestamp(up) > time() - 150 and on (job, instance) last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d])
-      )
 
 # Captures the host of an address, in a regular expression.
 host: '\[?([^;]+?)\]?(?::[0-9]+)?'
@@ -104,10 +89,7 @@ endpoint: >-
 # For rules on etcd's own metrics, where the scrape target is the member. This captures the node in "NODE;INSTANCE", or else the host.
 node_or_host: '([^;]+);.*|;(?:${host})?'
 
-# Each pair encloses an expression, and sets its node label. The first looks the node up, for a target that has a disk histogram.
-# It aggregates the recorded series again, because another ruler can record a copy with its own external labels.
-join_node: 'max without (found_node) (label_join(('
-end_join_node: ') * on (job, instance, node) group_left (found_node) group by (job, instance, node, found_node) (instance:etcd_node:info), "node", "", "found_node"))'
+# This pair encloses an expression, and sets its node label.
 with_node: 'label_replace(label_join('
 end_with_node: '"node", ";", "node", "instance"), "node", "$1$2", "node", `${node_or_host}`)'
 
@@ -120,47 +102,21 @@ reaches_quota: >-
   quota{{ end }}
 expires: '{{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}'
 
-# The current diagnosis of an alert's cluster. topk() keeps it to one while a ruler has stored a new diagnosis but not yet ended the last.
-current_diagnosis: 'topk(1, etcd:diagnosis:info{${cluster_matchers}} > 0)'
-
-# Queries for that diagnosis, which is absent while the exporter has none or is down. The second requires that the diagnosis explains the
-# alert, and the third that it does so for the alert's member, or for any if the alert names none. The recorded diagnosis can be one
-# evaluation older than the scraped explanation, hence the range.
-any_diagnosis: 'printf "${current_diagnosis}" ${cluster_values} | query'
-explanation: >-
-  printf "${current_diagnosis} and on (instance, etcd_cluster, diagnosis)
-  last_over_time(etcd_probe_cluster_diagnosis_explains{alert='${name}'}[2m])" ${cluster_values} | query
-member_explanation: >-
-  printf "${current_diagnosis} and on (instance, etcd_cluster, diagnosis)
-  last_over_time(etcd_probe_cluster_diagnosis_explains{alert='${name}',subject=%q}[2m])" ${cluster_values}
-  (or $labels.etcd_member $labels.etcd_endpoint) | query
-diagnosis: '{{ range ${any_diagnosis} }}{{ .Labels.diagnosis }}{{ end }}'
-
-# The step at the end of a description, followed by the alert's own step and {{ end }}. The first_step annotation is the same without the
-# alert's own step. The alerts for an outage of the whole cluster take any diagnosed step, because such an outage always follows from
-# another fault. Every other alert keeps its own step unless the diagnosis explains it.
-diagnosed_step_or: '{{ range ${any_diagnosis} }}{{ .Labels.first_step }} ${data_first}{{ else }}'
-explained_step_or: '{{ range ${explanation} }}{{ .Labels.first_step }}{{ else }}'
-member_step_or: '{{ range ${member_explanation} }}{{ .Labels.first_step }}{{ else }}'
-explained_step_or_default: '${explained_step_or}${do_now}{{ end }}'
-member_step_or_default: '${member_step_or}${do_now}{{ end }}'
-diagnosed_step_or_check: '${diagnosed_step_or}Run etcd-probe-exporter check. ${data_first}{{ end }}'
-explained_step_or_check: '${explained_step_or}Run etcd-probe-exporter check.{{ end }}'
-member_step_or_check: '${member_step_or}Run etcd-probe-exporter check.{{ end }}'
-
 # Ends the step for an outage of the whole cluster. The alerts about data arrive in another notification.
 data_first: If a page about data is open, follow it first.
 
-# Follows an own step that moves the leadership or clients. The alert about the data arrives in another notification.
+# Ends a step whose section moves the leadership or clients.
 unless_data_differs: Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
 
-# Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster.
-# Without one, runbook_url is the command that prints the runbook, and dashboard_url is a Grafana path.
-# exporter_url opens a range action, so it must be followed by {{ else }} ... {{ end }}.
-exporter_url: '{{ range printf "topk(1, etcd:exporter:info{${cluster_matchers}})" ${cluster_values} | query }}http://{{ .Labels.instance }}/'
+# The annotation "diagnosis". topk() selects the newest, because vmalert loses the staleness marker of a series whose label contains a comma
+# (stringToLabels in app/vmalert/rule/recording.go).
+diagnosis: '{{ range printf "topk(1, etcd:diagnosis:timestamp{${cluster_matchers}})" ${cluster_values} | query }}{{ .Labels.diagnosis }}{{ end }}'
+
+# The links, unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster. Without one,
+# runbook_url is the command that prints the runbook.
+exporter_url: '{{ range printf "topk(1, etcd:exporter:info{${cluster_matchers}})" ${cluster_values} | query -}} http://{{ .Labels.instance }}/'
+default_dashboard_url: '${exporter_url}{{ end }}'
 default_runbook_url: >-
-  ${exporter_url}runbooks/${name}?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook
-  ${name}{{ end }}
+  ${exporter_url}runbooks/${name}?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook ${name}{{ end }}
 runbook_url_without_cluster: >-
-  {{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/${name}{{ else }}etcd-probe-exporter runbook
-  ${name}{{ end }}
+  {{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/${name}{{ else }}etcd-probe-exporter runbook ${name}{{ end }}

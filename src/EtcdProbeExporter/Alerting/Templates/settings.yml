@@ -30,6 +30,10 @@ cluster_labels:
   cluster_labels: etcd_cluster
   help: Labels that identify a cluster. Must include etcd_cluster.
 
+required_clusters:
+  names: ''
+  help: Comma-separated names of the clusters for which EtcdClusterNotMonitored pages even if their exporter's target was removed. The Helm chart adds its own.
+
 object_labels:
   object_labels: ''
   help: Labels for the PrometheusRule object. kube-prometheus-stack selects only objects with release=NAME.

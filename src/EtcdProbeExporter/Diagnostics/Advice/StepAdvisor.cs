@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Checks.Credentials;
 using EtcdProbeExporter.Diagnostics.Checks.Latency;
@@ -12,8 +13,11 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>Writes the step of a finding, with the cluster's names filled in.</summary>
-internal static class StepAdvisor
+internal static partial class StepAdvisor
 {
+    private const string DiscoveredAddressStep = "Check the DNS record, certificate and --advertise-client-urls of member {member}. "
+        + "The exporter took {endpoint} from the member list.";
+
     /// <summary>Returns the step for each finding that has one. A consequence gets the step of its root cause.</summary>
     public static Dictionary<Finding, FirstStep> AdviseAll(IEnumerable<Finding> findings, ClusterState state, Signal? largestChange = null)
     {
@@ -45,17 +49,18 @@ internal static class StepAdvisor
         {
             // The address is not in the configuration, so there is nothing to correct there.
             cause = cause with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };
-            template = RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText("discovered");
+            template = DiscoveredAddressStep;
         }
 
-        // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
+        // The cause's own step must hold without any measurements, so a step that uses them is preferred.
         template ??= UndeterminedStep.Find(finding, cause, state, largestChange) ?? cause.StepTemplate;
         var member = endpoint is null ? "" : DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View);
         var node = endpoint is null ? "" : DisplayFormat.GetNodeName(endpoint.Probes, state.View);
         var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
         var pod = FindPodName(node);
         var text = pod is null ? template : template.Replace("node {node}", "the node of pod {node}", StringComparison.Ordinal);
-        return new FirstStep(cause, RunbookSteps.FillPlaceholders(SectionReference.Expand(text), ResolvePlaceholder))
+        var filledIn = PlaceholderRegex().Replace(SectionReference.Expand(text), match => ResolvePlaceholder(match.Groups[1].Value));
+        return new FirstStep(cause, filledIn)
         {
             Endpoint = endpoint?.Label,
             Member = member,
@@ -92,4 +97,7 @@ internal static class StepAdvisor
             .Where(e => e.Member is not null).OrderBy(e => e.Member == state.View.Leader?.MemberId)
             .DistinctBy(e => e.Member).Select(e => e.Label),
     ];
+
+    [GeneratedRegex(@"\{(endpoint|member|node|cluster|permission|command)\}")]
+    private static partial Regex PlaceholderRegex();
 }

@@ -6,14 +6,11 @@ namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>
 /// The definition of one failure mode: its name, kind, evidence, step and text. The status page, the JSON API, <c>check</c>,
-/// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. The model and the tracking know a cause only by
+/// <c>report</c> and the runbooks all use the cause that the evaluation selected. The model and the tracking know a cause only by
 /// these properties.
 /// </summary>
 /// <remarks>"Adding a cause" in CONTRIBUTING.md lists the edits that a new cause needs.</remarks>
-/// <param name="Name">
-/// The public name, which is a metric label value and therefore never changes. If the alert's <c>first_steps</c> has an entry with this
-/// name, that is the step. Many causes, such as <c>slow_disk</c>, have none and use the <c>otherwise</c> entry.
-/// </param>
+/// <param name="Name">The public name, which is a metric label value and therefore never changes.</param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
 /// <param name="Action">The action that the first step takes, or that the section which it names takes.</param>
 /// <param name="Target">The target of the action.</param>
@@ -31,9 +28,6 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     /// <summary>How a degradation can lead to this cause. <c>Attribution</c> decides whether it did.</summary>
     public SymptomKind Symptom { get; init; }
-
-    /// <summary>The alerts, other than <see cref="Alert"/>, that give the step of this cause instead of their own.</summary>
-    public IReadOnlyList<Alert> OtherAlerts { get; init; } = [];
 
     /// <summary>Whether the cause implies that the whole cluster accepts no writes, until a later put succeeds.</summary>
     public bool StopsWrites { get; init; }
@@ -64,8 +58,14 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>How long the cause is only a notice, because it also occurs in routine operations and affects no client.</summary>
     public TimeSpan NoticePeriod { get; init; }
 
-    // The step. Its default text is in first_steps, in the template of the alert. A finding whose step depends on the evidence, such as
-    // that of a slow disk, brings its own text in Finding.StepTemplate.
+    // The step. A finding whose step depends on the evidence, such as that of a slow disk, brings its own text in Finding.StepTemplate.
+
+    /// <summary>
+    /// The text of the first step. <c>StepAdvisor</c> replaces <c>{endpoint}</c>, <c>{member}</c>, <c>{node}</c> and <c>{cluster}</c>. A
+    /// step never orders a change to a member or to data. It gives a read-only action, and names the section that acts in a
+    /// <see cref="SectionReference"/>.
+    /// </summary>
+    public required string StepTemplate { get; init; }
 
     /// <summary>The runbook for a step that names no section, or null for that of the alert.</summary>
     public string? StepRunbook { get; init; }
@@ -115,9 +115,6 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     public bool AppliesTo(CauseContext context) =>
         (Condition?.Invoke(context.Endpoint, context.State) ?? true) && (ContextCondition?.Invoke(context) ?? true);
-
-    /// <summary>The text of the first step, with its placeholders not yet filled in.</summary>
-    public string StepTemplate => RunbookSteps.ForAlert(Alert.Name).GetText(Name);
 }
 
 /// <summary>How well a fault explains other faults, best first.</summary>

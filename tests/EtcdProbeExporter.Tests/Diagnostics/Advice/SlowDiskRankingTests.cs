@@ -43,7 +43,7 @@ public sealed class SlowDiskRankingTests
         var diagnosis = _cluster.Run(30, Healthy, SlowDisk with { Metrics = WithFsyncs(fsync) }, Healthy)[^1];
 
         diagnosis.FirstStep!.Cause.Name.Should().Be(cause);
-        AlertDiagnosis.Create(diagnosis)!.Text.Should().StartWith(headline);
+        AlertDiagnosis.Format(diagnosis).Should().StartWith(headline);
         StatusWording.AddDataEvidence(_cluster.Incident!.Sentence, diagnosis).Should().StartWith(headline).And.Contain("went back");
     }
 

@@ -31,10 +31,10 @@ public sealed class StepOutputTests
 
     private static IEnumerable<RuleFiles.Rule> Alerts => RuleFiles.Alerts.Concat(RuleFiles.MinimalAlerts);
 
-    /// <summary>The steps in the rule templates, and the constants from which the checks build theirs.</summary>
+    /// <summary>The steps of the causes, and the constants from which the checks build theirs.</summary>
     private static IEnumerable<string> Templates =>
     [
-        .. AlertCatalog.FirstSteps.Values.SelectMany(steps => steps.Steps).Select(step => step.Text),
+        .. CauseDefinitionTests.Definitions.Select(cause => cause.StepTemplate),
         .. from type in typeof(Diagnosis).Assembly.GetTypes()
            where type.Namespace?.StartsWith(typeof(Diagnosis).Namespace!, StringComparison.Ordinal) == true
            from constant in type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
@@ -45,7 +45,7 @@ public sealed class StepOutputTests
     [Fact]
     public async Task No_step_in_any_output_orders_a_change_to_a_member_or_to_data()
     {
-        List<string> steps = [.. Templates.Select(SectionReference.Expand), .. Alerts.Select(GetOwnStep)];
+        List<string> steps = [.. Templates.Select(SectionReference.Expand), .. Alerts.Select(alert => alert.Step)];
         foreach (var cause in CauseDefinitionTests.Definitions)
         {
             var report = Diagnose(cause);
@@ -72,8 +72,8 @@ public sealed class StepOutputTests
     public void Order_is_recognized(string step) => StepOrders.Find(step).Should().ContainSingle();
 
     [Fact]
-    public void Every_section_that_a_step_names_exists() => Templates.Select(SectionReference.Expand).Concat(Alerts.Select(GetOwnStep))
-        .SelectMany(FindNamedSections).Distinct().Should().HaveCountGreaterThan(10)
+    public void Every_section_that_a_step_names_exists() => Templates.Select(SectionReference.Expand)
+        .Concat(Alerts.Select(alert => alert.Step)).SelectMany(FindNamedSections).Distinct().Should().HaveCountGreaterThan(10)
         .And.AllSatisfy(named => FindAnchor(named.Page, named.Heading).Should().NotBeNull($"a step names {named}"));
 
     [Fact]
@@ -99,29 +99,12 @@ public sealed class StepOutputTests
     {
         var elsewhere =
             from alert in Alerts
-            from named in FindNamedSections(GetOwnStep(alert)).Take(1)
+            from named in FindNamedSections(alert.Step).Take(1)
             where named.Page != alert.Alert
             select (alert.Alert, Link: $"({named.Page}.md#{FindAnchor(named.Page, named.Heading)})");
 
         elsewhere.Should().NotBeEmpty().And.AllSatisfy(own => ShippedFiles.FindRunbook(own.Alert).Should().Contain(own.Link, own.Alert));
     }
-
-    [Fact]
-    public void Own_step_that_moves_clients_names_differing_data() => Alerts.Select(GetOwnStep)
-        .Where(step => step.Contains("move the slow member", StringComparison.Ordinal))
-        .Should().NotBeEmpty().And.AllSatisfy(step => step.Should().Contain("split brain or inconsistent data"));
-
-    [Fact]
-    public void Every_alert_that_asks_for_a_diagnosed_step_can_get_one()
-    {
-        var explained = CauseDefinitionTests.Definitions.SelectMany(cause => cause.OtherAlerts.Append(cause.Alert));
-
-        RuleFiles.Alerts.Where(alert => alert.Annotations.ContainsKey("first_step")).Select(alert => alert.Alert)
-            .Should().BeSubsetOf(explained.Append(AlertCatalog.ErrorBudgetBurn).Append(AlertCatalog.LatencyBudgetBurn).Select(a => a.Name));
-    }
-
-    private static string GetOwnStep(RuleFiles.Rule alert) =>
-        Regex.Replace(alert.Annotations["description"].Split(" Do now: ")[^1], @"\{\{.*?\}\}", "");
 
     private static IEnumerable<(string Page, string Heading)> FindNamedSections(string step) =>
         from match in Regex.Matches(step, @"(?:""(?<heading>[^""]+)""(?: and)? )+in the runbook (?<page>\w+)")
@@ -137,7 +120,7 @@ public sealed class StepOutputTests
         return new ClusterReport(Diagnosis.Diagnose(TestClusters.Healthy(), memory: null, finding));
     }
 
-    /// <summary>Returns the text of each output. Notifications take their step from the metrics.</summary>
+    /// <summary>Returns the text of each output. Dashboards take their step from the metrics.</summary>
     private static async Task<Dictionary<string, string>> RenderAsync(ClusterReport report)
     {
         using var json = new MemoryStream();

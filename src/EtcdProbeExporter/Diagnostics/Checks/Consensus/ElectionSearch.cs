@@ -19,7 +19,8 @@ internal static class ElectionSearch
         PastTense = "kept electing leaders",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
-        OtherAlerts = [AlertCatalog.TermDivergence],
+        StepTemplate = "Check the peer network (port 2380) for latency spikes and packet loss. Then check that --election-timeout is at "
+            + "least ten times the highest peer RTT.",
     };
 
     /// <summary>

@@ -30,6 +30,8 @@ internal static class LeaderCauses
                 && cluster.Probes.IsWritable == true && !HasFailedAgain(endpoint),
         Symptom = SymptomKind.Failure,
         FormatEvidence = StallMessages.DescribeFailures,
+        StepTemplate = "Wait 30 seconds. Member {member} is likely catching up with the leader. If its writes still stall then, read its "
+            + "log output.",
     };
 
     // The state persists until each failed probe has been repeated, which is one interval later.
@@ -43,6 +45,7 @@ internal static class LeaderCauses
         Specificity = Specificity.Consequence,
         Condition = static (endpoint, cluster) => HasClusterLeader(cluster) && HasRegainedLeader(endpoint),
         Symptom = SymptomKind.Failure,
+        StepTemplate = "Wait for the next probes. Member {member} has a leader again. If its requests still fail, read its log output.",
     };
 
     // A partition and a disk that stalled during an election look the same without the member's metrics.
@@ -54,7 +57,8 @@ internal static class LeaderCauses
         Specificity = Specificity.Vague,
         Condition = static (_, cluster) => HasClusterLeader(cluster),
         Symptom = SymptomKind.Failure,
-        OtherAlerts = [AlertCatalog.EndpointDown],
+        StepTemplate = "Cause not determined. Read the log output of member {member} for peer connection errors (port 2380) and slow "
+            + "fdatasync.",
     };
 
     public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Investigate)
@@ -65,6 +69,7 @@ internal static class LeaderCauses
         Specificity = Specificity.Consequence,
         Symptom = SymptomKind.Failure,
         StopsWrites = true,
+        StepTemplate = ClusterCauses.NoLeader.StepTemplate,
     };
 
     /// <summary>

@@ -13,6 +13,8 @@ internal static class SplitBrainFindings
         PresentTense = "has a split brain",
         PastTense = "had a split brain",
         Kind = CauseKind.Data,
+        StepTemplate = "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients "
+            + "and back up every data directory before you restart anything.",
     };
 
     public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
@@ -20,6 +22,8 @@ internal static class SplitBrainFindings
         PresentTense = "shows signs of a split brain",
         PastTense = "showed signs of a split brain",
         Symptom = SymptomKind.Failure,
+        StepTemplate = "Wait 1 minute, because an election in progress may resolve this. If it does not, run etcd-probe-exporter check "
+            + "again. Do not restart or remove any member.",
     };
 
     // A stale claim is a symptom. If the disk is the cause, the finding for the stall has the evidence and the step.
@@ -30,6 +34,8 @@ internal static class SplitBrainFindings
             PastTense = "was a stale leader",
             Specificity = Specificity.Consequence,
             Symptom = SymptomKind.Failure,
+            StepTemplate = "Cause not determined. Read the log output of the member that still claims leadership, and check its disk "
+                + "(iostat -x, dmesg) and CPU. It cannot commit writes.",
         };
 
     public static IEnumerable<Finding> Evaluate(ClusterState state)

@@ -20,6 +20,8 @@ internal static class StallCauses
             && (endpoint.Probes.LoginFailure is null || endpoint.Stall == StallLocation.Wal), // Otherwise, there may be no entries.
         Symptom = SymptomKind.InternalStall,
         IsMatchedByRules = true,
+        StepTemplate = "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that "
+            + "the log output of member {member} is not blocked.",
     };
 
     // A long transaction, a snapshot, a defragmentation and a hung disk all block the backend. A stop would prolong the first three.
@@ -31,6 +33,8 @@ internal static class StallCauses
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Backend, StallLocation.Database, StallLocation.Disk],
         Symptom = SymptomKind.InternalStall,
+        StepTemplate = "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for "
+            + "a defragmentation, snapshot or large request.",
     };
 
     // Without the member's metrics, a stopped raft index looks the same whether the disk is stalled or no entries arrive.
@@ -42,6 +46,8 @@ internal static class StallCauses
         StallLocations = [StallLocation.Wal, StallLocation.Undetermined],
         Specificity = Specificity.Vague,
         Symptom = SymptomKind.Failure,
+        StepTemplate = "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, "
+            + "peer errors to the network, and slow applies to expensive requests.",
     };
 
     public static readonly Cause ApplyStalled = new("applies_nothing", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
@@ -50,6 +56,8 @@ internal static class StallCauses
         PastTense = "persisted entries but did not apply them",
         State = EndpointState.ApplyStalled,
         Symptom = SymptomKind.InternalStall,
+        StepTemplate = "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not "
+            + "restart it: a large delete or compaction would start over.",
     };
 
     public static readonly Cause Defragmenting = new("defragmenting", AlertCatalog.EndpointDown, RemediationAction.Wait)
@@ -58,6 +66,8 @@ internal static class StallCauses
         PresentTense = "is defragmenting its database",
         PastTense = "was defragmenting its database",
         State = EndpointState.Defragmenting,
+        StepTemplate = "Wait while member {member} defragments, and do not restart it or defragment another member. If it takes longer "
+            + "than usual, check the disk of node {node} (iostat -x, dmesg).",
     };
 
     public static readonly Cause ReadsStalled = new("reads_stand", AlertCatalog.EndpointReadStalled, RemediationAction.Investigate)
@@ -66,5 +76,7 @@ internal static class StallCauses
         PastTense = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
         Symptom = SymptomKind.Failure,
+        StepTemplate = "Cause not determined. Read the log output of member {member} on node {node}. ReadIndex warnings point to the "
+            + "leader or the peer network, and no recent output to a blocked log reader.",
     };
 }

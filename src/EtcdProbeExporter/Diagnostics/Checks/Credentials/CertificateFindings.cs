@@ -14,24 +14,31 @@ internal static class CertificateFindings
         new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate)
         {
             RequiredEvidence = "The member's server certificate or its CA expires soon, or has expired.",
+            StepTemplate = "Renew the server certificate of {endpoint}, or its CA if the CA is expiring, as the runbook describes for "
+                + "your platform. etcd needs a restart only for a new CA.",
         };
 
     public static readonly Cause PeerCertificateExpiring =
         new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate)
         {
             RequiredEvidence = "The member's peer certificate or its CA expires soon, or has expired.",
+            StepTemplate = "Renew the peer certificate of member {member}, or its CA if the CA is expiring, as the runbook describes for "
+                + "your platform. etcd needs a restart only for a new CA.",
         };
 
     public static readonly Cause ClientCertificateExpiring =
         new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate)
         {
             RequiredEvidence = "The exporter's client certificate expires soon, or has expired.",
+            StepTemplate = "Renew the exporter's client certificate for cluster {cluster}. The exporter reloads the files automatically.",
         };
 
     public static readonly Cause CredentialsUnusable =
         new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "The exporter's credential files have changed and cannot be loaded.",
+            StepTemplate = "Correct the exporter's credential files: the CA, certificate and key must match. The exporter reloads them "
+                + "automatically.",
         };
 
     public static IEnumerable<Finding> Evaluate(EndpointSnapshot probes, ClusterState state, Thresholds thresholds) =>

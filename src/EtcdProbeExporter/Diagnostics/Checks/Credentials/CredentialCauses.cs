@@ -20,7 +20,7 @@ internal static class CredentialCauses
             State = EndpointState.Unreachable,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.CredentialsNotLoaded),
-            OtherAlerts = [AlertCatalog.EndpointDown],
+            StepTemplate = "Correct the exporter's user, certificates, endpoints or DNS server, as its status page describes.",
         };
 
     public static readonly Cause NoClientCertificate =
@@ -32,6 +32,8 @@ internal static class CredentialCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.NoClientCertificate),
+            StepTemplate = "Correct the exporter's credentials: {endpoint} requires a client certificate. Set cert_file and key_file, or "
+                + "--cert and --key.",
         };
 
     public static readonly Cause ClientCertificateExpired =
@@ -43,8 +45,9 @@ internal static class CredentialCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.ClientCertificateExpired),
-            OtherAlerts = [AlertCatalog.ExporterMisconfigured],
             IsMatchedByRules = true,
+            StepTemplate = "Renew the exporter's client certificate. The exporter reloads the files automatically, and etcd needs no "
+                + "change.",
         };
 
     public static readonly Cause ClientCertificateRejected =
@@ -57,8 +60,10 @@ internal static class CredentialCauses
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.ClientCertificateRejected),
             StepRunbook = AlertCatalog.CertificateExpiringPage.Name,
-            OtherAlerts = [AlertCatalog.ExporterMisconfigured],
             IsMatchedByRules = true,
+            StepTemplate = "Correct the exporter's client certificate. It must allow client authentication and be signed by a CA that "
+                + "{endpoint} trusts. etcd reads its trusted CA only at startup, so follow the runbook EtcdCertificateExpiring if the CA "
+                + "was changed.",
         };
 
     public static readonly Cause CertificateExpired =
@@ -69,6 +74,8 @@ internal static class CredentialCauses
             PastTense = "presented an expired certificate",
             State = EndpointState.TlsError,
             Condition = WhenProblemIs(ConnectionProblem.CertificateExpired),
+            StepTemplate = "Renew the server certificate of {endpoint}, as the runbook EtcdCertificateExpiring describes for your "
+                + "platform. etcd loads a renewed certificate without a restart.",
         };
 
     public static readonly Cause CertificateNameMismatch =
@@ -80,6 +87,8 @@ internal static class CredentialCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.CertificateNameMismatch),
+            StepTemplate = "Correct the exporter's configuration: address {endpoint} by a name listed in its certificate, or set "
+                + "server_name to such a name.",
         };
 
     public static readonly Cause CertificateUntrusted =
@@ -92,8 +101,8 @@ internal static class CredentialCauses
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.CertificateUntrusted),
             StepRunbook = AlertCatalog.CertificateExpiringPage.Name,
-            OtherAlerts = [AlertCatalog.ExporterMisconfigured],
             IsMatchedByRules = true,
+            StepTemplate = "Correct the exporter's credentials: set ca_file or --cacert to the CA of {endpoint}.",
         };
 
     public static readonly Cause TlsHandshakeFailed = new("tls_error", AlertCatalog.EndpointDown, RemediationAction.Investigate)
@@ -101,6 +110,7 @@ internal static class CredentialCauses
         PresentTense = "fails the TLS handshake",
         PastTense = "failed the TLS handshake",
         State = EndpointState.TlsError,
+        StepTemplate = "Cause not determined. Inspect the TLS handshake of {endpoint} with openssl s_client.",
     };
 
     /// <summary>This is not a problem of the exporter, because other clients' logins likely fail too.</summary>
@@ -113,6 +123,8 @@ internal static class CredentialCauses
         Condition = WhenProblemIs(ConnectionProblem.LoginRejected),
         FormatEvidence = static (endpoint, _) =>
             GetLatestFailures(endpoint).FirstOrDefault(last => last.Problem == ConnectionProblem.LoginRejected).Detail,
+        StepTemplate = "Check the --auth-token setting of member {member}: with JWT, it needs a priv-key to issue tokens. Also check that "
+            + "the exporter's etcd user has a password.",
     };
 
     public static readonly Cause NoUser =
@@ -125,6 +137,7 @@ internal static class CredentialCauses
             Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, _) =>
                 GetLatestFailures(endpoint).Any(last => last.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal)),
+            StepTemplate = "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user.",
         };
 
     public static readonly Cause UserRejected =
@@ -135,29 +148,38 @@ internal static class CredentialCauses
             PastTense = "rejected the exporter's user",
             State = EndpointState.Unauthorized,
             Kind = CauseKind.ExporterSide,
+            StepTemplate = "Correct the exporter's etcd user: check its name and password. Without a password, the user is the CN of the "
+                + "client certificate. Do not restart etcd.",
         };
 
-    public static readonly Cause SlowLogin =
-        CreateLoginTimeout(EndpointState.Unknown, AlertCatalog.EndpointDown) with { Kind = CauseKind.ExporterSide };
-
-    public static readonly Cause LateResponsesToLogin = CreateLoginTimeout(EndpointState.Unresponsive, AlertCatalog.EndpointDown) with
-    {
-        Condition = static (endpoint, _) => endpoint.Probes is { LoginFailure: not null, HasLateResponses: true },
-    };
-
-    public static readonly Cause LoginStalled = CreateLoginTimeout(EndpointState.WriteStalled, AlertCatalog.EndpointWriteStalled) with
-    {
-        StallLocations = [StallLocation.Undetermined],
-    };
-
-    private static Cause CreateLoginTimeout(EndpointState state, Alert alert) => new("login_timeout", alert, RemediationAction.Investigate)
+    public static readonly Cause SlowLogin = new("login_timeout", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "does not complete the exporter's login in time",
         PastTense = "did not complete the exporter's login in time",
         ShortText = "login times out",
-        State = state,
+        State = EndpointState.Unknown,
+        Kind = CauseKind.ExporterSide,
         Symptom = SymptomKind.Failure,
         Condition = static (endpoint, _) => endpoint.Probes.LoginFailure is not null,
         FormatEvidence = static (endpoint, _) => endpoint.Probes.LoginFailure?.Detail ?? "",
+        StepTemplate = "Cause not determined. Check the CPU usage and limit of member {member}, and look for clients that log in for "
+            + "every request. If neither explains it, check the disk of node {node}.",
+    };
+
+    public static readonly Cause LateResponsesToLogin = SlowLogin with
+    {
+        State = EndpointState.Unresponsive,
+        Kind = CauseKind.General,
+        Condition = static (endpoint, _) => endpoint.Probes is { LoginFailure: not null, HasLateResponses: true },
+    };
+
+    public static readonly Cause LoginStalled = SlowLogin with
+    {
+        Alert = AlertCatalog.EndpointWriteStalled,
+        State = EndpointState.WriteStalled,
+        Kind = CauseKind.General,
+        StallLocations = [StallLocation.Undetermined],
+        StepTemplate = "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), because a stall also blocks logins. "
+            + "Then check the CPU of member {member}, and look for clients that log in for every request.",
     };
 }

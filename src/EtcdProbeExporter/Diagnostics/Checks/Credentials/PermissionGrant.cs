@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Parsing;
@@ -10,10 +9,12 @@ namespace EtcdProbeExporter.Diagnostics.Checks.Credentials;
 /// <summary>Describes the permission that a denied probe lacks, and the etcdctl command that grants it.</summary>
 internal static class PermissionGrant
 {
+    private const string GrantStep = "Correct the exporter's etcd user: it needs {permission}. As etcd's root user, run: {command}";
+
     /// <summary>Returns the step that grants the permission if a probe was denied, or else null. Status needs root, not a prefix.</summary>
     public static string? FindStepTemplate(IEnumerable<OperationSnapshot> operations) =>
         operations.Any(o => o is { Operation: not ProbeOperation.Status, Last.Failure: FailureReason.PermissionDenied })
-            ? RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText("permission_denied")
+            ? GrantStep
             : null;
 
     public static string Describe(ProbeAccess access) =>

@@ -10,16 +10,21 @@ internal static class BackupFindings
     public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Investigate)
     {
         RequiredEvidence = "The backups cannot be listed.",
+        StepTemplate = "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a "
+            + "changed path, or missing permissions.",
     };
 
     public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Investigate)
     {
         RequiredEvidence = "The newest backup is too old, or there is none.",
+        StepTemplate = "Take a manual backup of cluster {cluster}, as the runbook describes for your platform. Then find out why the "
+            + "scheduled backup is missing.",
     };
 
     public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Investigate)
     {
         RequiredEvidence = "The newest backup is much smaller than the earlier ones.",
+        StepTemplate = "Verify the checksum of the latest backup of cluster {cluster}. If it is wrong, take a new backup.",
     };
 
     /// <summary>Reports missing, old or truncated backups, using the thresholds of the alerts.</summary>

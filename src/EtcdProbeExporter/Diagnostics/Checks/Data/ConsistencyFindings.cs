@@ -13,6 +13,8 @@ internal static class ConsistencyFindings
         PresentTense = "violated a consistency guarantee",
         PastTense = "violated a consistency guarantee",
         Kind = CauseKind.Data,
+        StepTemplate = "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one "
+            + "revision with etcdctl endpoint hashkv --rev.",
     };
 
     /// <summary>

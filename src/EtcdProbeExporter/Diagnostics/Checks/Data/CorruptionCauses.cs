@@ -23,8 +23,9 @@ internal static class CorruptionCauses
             State = EndpointState.Corrupt,
             StopsWrites = true,
             Kind = CauseKind.Data,
-            OtherAlerts = [AlertCatalog.ConsistencyViolation],
             Condition = HasHashMismatch,
+            StepTemplate = "Compare the data of member {member} with the others' (etcdctl endpoint hashkv --rev). If it still differs, "
+                + "follow {EtcdAlarmCorrupt: Mitigation}.",
         };
 
     public static readonly Cause HashMismatchWithoutAlarm = CorruptAlarmWithHashMismatch with
@@ -32,6 +33,8 @@ internal static class CorruptionCauses
         Alert = AlertCatalog.ConsistencyViolation,
         State = null,
         StopsWrites = false,
+        StepTemplate = "Compare the data of member {member} with the others' (etcdctl endpoint hashkv --rev). If it still differs, follow "
+            + "{EtcdConsistencyViolation: Mitigation}.",
     };
 
     // The kind is not Data, because the hashes show that the members agree.
@@ -45,6 +48,8 @@ internal static class CorruptionCauses
             StopsWrites = true,
             Condition = static (_, cluster) => cluster.HashComparison is { AllMatch: true, MemberCount: var compared }
                 && compared == cluster.View.Voters?.Count,
+            StepTemplate = "The hashes of all members match. Check that the alarm is still active (etcdctl alarm list), then follow "
+                + "{EtcdAlarmCorrupt: Mitigation}.",
         };
 
     public static readonly Cause CorruptAlarm = new("corrupt", AlertCatalog.AlarmCorrupt, RemediationAction.Investigate)
@@ -54,6 +59,8 @@ internal static class CorruptionCauses
         State = EndpointState.Corrupt,
         StopsWrites = true,
         Kind = CauseKind.Data,
+        StepTemplate = "Cause not determined. Compare the members at one revision with etcdctl endpoint hashkv --rev, and read their log "
+            + "output. Do not restart or defragment a member yet.",
     };
 
     /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>

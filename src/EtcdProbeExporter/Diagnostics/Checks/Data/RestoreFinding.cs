@@ -26,6 +26,8 @@ internal static class RestoreFinding
         PresentTense = "went back to an earlier revision",
         PastTense = "went back to an earlier revision",
         Kind = CauseKind.Rollback,
+        StepTemplate = "Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data "
+            + "volume is mounted. Do not delete data or start a member with old data.",
     };
 
     /// <summary>Returns a critical finding for a rollback. Otherwise, it returns a note that explains the new term and revision.</summary>

@@ -27,7 +27,9 @@ internal static class SlowDiskSearch
             PastTense = "had a slow disk",
             Specificity = Specificity.Vague,
             Kind = CauseKind.Degradation,
-            OtherAlerts = [AlertCatalog.DiskStalled, .. AlertCatalog.DiskLatencyAlerts],
+            StepTemplate = "If member {member} is the leader, and a majority of the voters are running on much faster disks, transfer "
+                + "leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients "
+                + "there. Reduce other I/O on the disk of node {node}: find the process or the limit that slows it.",
         };
 
     public static readonly Cause SlowCommits = SlowFsyncs with { Alert = AlertCatalog.BackendCommitSlowTicket };
@@ -38,6 +40,8 @@ internal static class SlowDiskSearch
         Alert = AlertCatalog.WalFsyncStalledTicket,
         Action = RemediationAction.Investigate,
         Target = RemediationTarget.None,
+        StepTemplate = "Check the kernel log of node {node}, and the storage behind its disk, for a failover, a snapshot or a limit. Then "
+            + "check which clients restarted or failed over.",
     };
 
     public static IEnumerable<DegradationEvidence> FindSlowFsyncs(ClusterWindow window) =>

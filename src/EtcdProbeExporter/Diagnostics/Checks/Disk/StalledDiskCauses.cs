@@ -17,11 +17,12 @@ internal static class StalledDiskCauses
             PresentTense = "cannot write its WAL to disk",
             PastTense = "could not write its WAL to disk",
             ShortText = "disk stalled",
-            OtherAlerts = [AlertCatalog.DiskStalled],
             State = EndpointState.WriteStalled,
             StallLocations = [StallLocation.Wal, StallLocation.Disk],
             Condition = static (endpoint, _) => endpoint.Stall == StallLocation.Disk || IsWalWriteBlocked(endpoint.Probes),
             Symptom = SymptomKind.BlockedWal,
+            StepTemplate = "Check the disk of node {node} (iostat -x, dmesg), which likely blocks the WAL of member {member}. If it still "
+                + "hangs, follow {Platforms: Move the clients}.",
         };
 
     // A stall that was traced to the disk stays one while the samples are inconclusive, as when Status starts to hang.

@@ -21,6 +21,8 @@ internal static class AddressCauses
             // The kind is unknown if the endpoint has never responded.
             Condition = static (endpoint, _) => HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse)
                 && endpoint.Probes.Kind is null,
+            StepTemplate = "Correct the scheme of {endpoint} in the exporter's configuration: https:// if it uses TLS, otherwise http://. "
+                + "A load balancer without a backend can look the same.",
         };
 
     public static readonly Cause TlsSchemeMismatch = WrongScheme with
@@ -39,6 +41,7 @@ internal static class AddressCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.NotEtcd),
+            StepTemplate = "Correct the port of {endpoint} in the exporter's configuration. It must be etcd's client port, usually 2379.",
         };
 
     public static readonly Cause NotEtcd = TlsPeerNotEtcd with

@@ -29,6 +29,7 @@ internal static class MisconfigurationFinding
             Specificity = Specificity.Consequence,
             Symptom = SymptomKind.Failure,
             Kind = CauseKind.ExporterSide,
+            StepTemplate = CredentialCauses.CredentialsNotLoaded.StepTemplate,
         };
 
     /// <summary>Replaces the findings that reads and writes fail with one that blames the exporter, if the evidence allows that.</summary>

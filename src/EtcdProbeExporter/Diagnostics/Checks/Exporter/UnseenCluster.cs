@@ -25,6 +25,7 @@ internal static class UnseenCluster
         PastTense = "could not be reached through the only known endpoint",
         Specificity = Specificity.Consequence,
         Symptom = SymptomKind.Failure,
+        StepTemplate = ClusterCauses.WritesFailing.StepTemplate,
     };
 
     /// <summary>Returns whether the failures of the cluster probe say nothing about the cluster.</summary>

@@ -9,23 +9,51 @@ namespace EtcdProbeExporter.Diagnostics.Checks.JsonGateway;
 /// <summary>Reports JSON gateways that fail while gRPC works.</summary>
 internal static class JsonGatewayFindings
 {
-    public static readonly Cause Failing = Define("json_gateway_failing", requiredEvidence: null);
+    public static readonly Cause Failing = new("json_gateway_failing", AlertCatalog.JsonGatewayFailingTicket, RemediationAction.Investigate)
+    {
+        Kind = CauseKind.JsonGateway,
+        PresentTense = "is failing JSON gateway requests",
+        PastTense = "failed JSON gateway requests",
+        StepTemplate = "Read the JSON gateway's response on the status page or with etcd-probe-exporter check. "
+            + "Then follow {EtcdJsonGatewayFailing: Mitigation}.",
+    };
 
-    public static readonly Cause Disabled = Define("json_gateway_disabled", "The gateway returns 404.");
+    public static readonly Cause Disabled = Failing with
+    {
+        Name = "json_gateway_disabled",
+        RequiredEvidence = "The gateway returns 404.",
+        StepTemplate = "Check whether the JSON gateway is turned off in the flags or the configuration file of member {member}, "
+            + "and pause any rollout of that change. Then follow {EtcdJsonGatewayFailing: Mitigation}.",
+    };
 
-    public static readonly Cause Disconnected = Define("json_gateway_disconnected", "The gateway returns 503.");
+    public static readonly Cause Disconnected =
+        Failing with { Name = "json_gateway_disconnected", RequiredEvidence = "The gateway returns 503." };
 
-    public static readonly Cause Hung = Define("json_gateway_hung", "The gateway does not respond within the probe timeout.");
+    public static readonly Cause Hung = Failing with
+    {
+        Name = "json_gateway_hung",
+        RequiredEvidence = "The gateway does not respond within the probe timeout.",
+        StepTemplate = "Compare the number of watches on member {member} with its max-concurrent-streams. "
+            + "Then follow {EtcdJsonGatewayFailing: Mitigation}.",
+    };
 
-    public static readonly Cause Unreachable =
-        Define("json_gateway_unreachable", "An HTTP/1.1 connection fails, and a new gRPC one works.");
+    public static readonly Cause Unreachable = Failing with
+    {
+        Name = "json_gateway_unreachable",
+        RequiredEvidence = "An HTTP/1.1 connection fails, and a new gRPC one works.",
+        StepTemplate = "Check whether listen-client-http-urls has moved the JSON gateway of member {member} to another port. "
+            + "Then follow {EtcdJsonGatewayFailing: Mitigation}.",
+    };
 
-    public static readonly Cause RejectsCommonName =
-        Define("json_gateway_common_name", "The gateway returns 400 because the exporter's certificate has a common name.") with
-        {
-            PresentTense = "is rejecting JSON gateway requests whose client certificate has a common name",
-            PastTense = "rejected JSON gateway requests whose client certificate had a common name",
-        };
+    public static readonly Cause RejectsCommonName = Failing with
+    {
+        Name = "json_gateway_common_name",
+        RequiredEvidence = "The gateway returns 400 because the exporter's certificate has a common name.",
+        PresentTense = "is rejecting JSON gateway requests whose client certificate has a common name",
+        PastTense = "rejected JSON gateway requests whose client certificate had a common name",
+        StepTemplate = "Check whether the certificates of the JSON gateway's clients have a common name, as the exporter's does. "
+            + "Then follow {EtcdJsonGatewayFailing: Mitigation}.",
+    };
 
     public static IEnumerable<Finding> Evaluate(ClusterState state)
     {
@@ -78,13 +106,4 @@ internal static class JsonGatewayFindings
             "Likely cause: the port serves only gRPC, as with --listen-client-http-urls, and json_gateway_url does not name the HTTP port"),
         _ => (Failing, "Cause not determined"),
     };
-
-    private static Cause Define(string name, string? requiredEvidence) =>
-        new(name, AlertCatalog.JsonGatewayFailingTicket, RemediationAction.Investigate)
-        {
-            Kind = CauseKind.JsonGateway,
-            RequiredEvidence = requiredEvidence,
-            PresentTense = "is failing JSON gateway requests",
-            PastTense = "failed JSON gateway requests",
-        };
 }

@@ -31,6 +31,8 @@ internal static class SlownessCauses
             WriteLatencyFinding.CountSlowPuts(context.Endpoint, RecoveryTicks, context.Thresholds) == 0,
         FormatEvidence = static (_, _) => "its last three probes completed in time",
         Symptom = SymptomKind.Slowness,
+        StepTemplate = "Wait. Writes through {endpoint} are completing in time again. If they slow down again, run etcd-probe-exporter "
+            + "report.",
     };
 
     public static readonly Cause SlowClientNetwork =
@@ -43,6 +45,8 @@ internal static class SlownessCauses
             Condition = IsClientNetworkSlow,
             Symptom = SymptomKind.Slowness,
             Kind = CauseKind.UndeterminedSlowness,
+            StepTemplate = "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and "
+                + "the CPU load of node {node}.",
         };
 
     public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
@@ -53,6 +57,8 @@ internal static class SlownessCauses
         Specificity = Specificity.Vague,
         Symptom = SymptomKind.Slowness,
         Kind = CauseKind.UndeterminedSlowness,
+        StepTemplate = "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, "
+            + "peer errors to the network, and slow applies to expensive requests.",
     };
 
     /// <summary>Returns the cause for slow puts through an endpoint whose state is still healthy.</summary>

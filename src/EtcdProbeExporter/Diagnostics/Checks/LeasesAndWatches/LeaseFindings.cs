@@ -18,6 +18,8 @@ internal static class LeaseFindings
             PresentTense = "is not renewing leases",
             PastTense = "did not renew leases",
             Symptom = SymptomKind.Failure,
+            StepTemplate = "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the "
+                + "log output of member {member} for certificate errors.",
         };
 
     // The leader renews leases on behalf of all members (etcd server/lease/lessor.go: only the primary lessor renews).
@@ -28,18 +30,24 @@ internal static class LeaseFindings
         PastTense = "did not renew leases while the leader was stalled",
         Specificity = Specificity.Consequence,
         Symptom = SymptomKind.Failure,
+        StepTemplate = "Wait for the leader to recover, because it renews the leases of all members. If its stall lasts, check its disk "
+            + "and its log output. The peer network needs no change.",
     };
 
     public static readonly Cause LeaseExpiredEarly = new("ended_early", AlertCatalog.LeaseFailingTicket, RemediationAction.Investigate)
     {
         PresentTense = "expired a lease early",
         PastTense = "expired a lease early",
+        StepTemplate = "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. If etcd "
+            + "is older than 3.4.31 or 3.5.13, follow {EtcdLeaseFailing: Mitigation}.",
     };
 
     public static readonly Cause LeaseNotExpiring = new("never_ends", AlertCatalog.LeaseFailingTicket, RemediationAction.Investigate)
     {
         PresentTense = "is not expiring an abandoned lease",
         PastTense = "did not expire an abandoned lease",
+        StepTemplate = "Count the leases with etcdctl lease list. If there are tens of thousands, limit the client that creates them, and "
+            + "stop it only if it can be spared. Otherwise, transfer leadership to another member.",
     };
 
     public static IEnumerable<Finding> Evaluate(EndpointSnapshot probes, ClusterState state)

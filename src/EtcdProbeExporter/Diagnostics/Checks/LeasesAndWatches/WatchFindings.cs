@@ -17,6 +17,8 @@ internal static class WatchFindings
             State = EndpointState.WatchStalled,
             Specificity = Specificity.Vague,
             Symptom = SymptomKind.Failure,
+            StepTemplate = "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of "
+                + "member {member} on node {node}.",
         };
 
     public static readonly Cause WatchStarved = new("watch_starved", AlertCatalog.WatchStarved, RemediationAction.Investigate)
@@ -24,6 +26,8 @@ internal static class WatchFindings
         PresentTense = "is delaying watch events",
         PastTense = "delayed watch events",
         Symptom = SymptomKind.InternalStall,
+        StepTemplate = "Check whether member {member} has a separate HTTP listener (listen-client-http-urls). If not, follow "
+            + "{EtcdWatchStarved: Mitigation}.",
     };
 
     public static IEnumerable<Finding> CheckWatchDelay(EndpointSnapshot probes, ClusterState state)

@@ -20,6 +20,7 @@ internal static class ProcessCauses
         State = EndpointState.Unreachable,
         Condition = static (endpoint, cluster) =>
             HasProblem(endpoint, ConnectionProblem.ConnectionRefused, ConnectionProblem.HostNotFound) && !IsUnlisted(endpoint, cluster),
+        StepTemplate = "Read the last log lines of member {member} on node {node}, then follow {MemberWillNotStart: Start a member}.",
     };
 
     public static readonly Cause DownAfterDiskStall =
@@ -32,6 +33,8 @@ internal static class ProcessCauses
             State = EndpointState.Unreachable,
             Condition = static (endpoint, _) => endpoint.Probes.NewConnectionError is null || IsRefusing(endpoint),
             ContextCondition = static context => context.FailingDisk?.HungAt is not null,
+            StepTemplate = "Repair the disk of member {member} on node {node} first if it still hangs or is very slow. Then follow "
+                + "{MemberWillNotStart: Start a member}.",
         };
 
     public static readonly Cause DownAfterSlowDisk = DownAfterDiskStall with
@@ -54,6 +57,8 @@ internal static class ProcessCauses
             Condition = static (endpoint, _) => endpoint.Probes.Address.IsLoopback
                 && (IsRefusing(endpoint) || endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }),
             ContextCondition = static context => context.ExporterFindings.Any(finding => finding.Cause == DiskSpaceFinding.DiskFull),
+            StepTemplate = "Free disk space on node {node} first, outside the data directory of member {member}. Then follow "
+                + "{MemberWillNotStart: Start a member}.",
         };
 
     // Without peer traffic samples, a hung process, a member that is waiting for quorum and a broken network path look the same.
@@ -63,6 +68,8 @@ internal static class ProcessCauses
         PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
         Symptom = SymptomKind.BriefOutage,
+        StepTemplate = "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines under "
+            + "{MemberWillNotStart: Find the cause}.",
     };
 
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart)
@@ -72,5 +79,7 @@ internal static class ProcessCauses
         PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
         Condition = IsProcessHung,
+        StepTemplate = "Check the process state and the log output of member {member} on node {node}. If it still does not respond, "
+            + "follow {Platforms: Restart a member}.",
     };
 }

@@ -26,6 +26,8 @@ internal static class StartupCauses
         FormatEvidence = static (endpoint, cluster) => IsReceivingSnapshot(endpoint, cluster)
             ? "the leader is sending it a snapshot"
             : "the new learner has not responded to a request yet",
+        StepTemplate = "Leave member {member} running, because a restart begins the transfer again. If it does not finish, check the disk "
+            + "of node {node} and its network path to the leader.",
     };
 
     public static readonly Cause ApplyingSnapshot = CatchingUp with
@@ -53,6 +55,8 @@ internal static class StartupCauses
         ShortText = "running, not joined",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, cluster) => IsRunningWithoutServing(endpoint) && FollowsNoLeader(endpoint, cluster),
+        StepTemplate = "Check that the other members are running. If they are, look up the last log lines of member {member} under "
+            + "{MemberWillNotStart: Find the cause}. Do not restart it.",
     };
 
     // The member may be catching up, or something in front of its client port may be holding the connections.
@@ -63,6 +67,8 @@ internal static class StartupCauses
         ShortText = "running, not serving",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, _) => IsRunningWithoutServing(endpoint),
+        StepTemplate = "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. "
+            + "Also check its listen address and the firewall.",
     };
 
     // A firewall that rejects, a changed listen address and a process that exits soon after each start look the same.
@@ -85,6 +91,8 @@ internal static class StartupCauses
             && !HasProblem(endpoint, ConnectionProblem.HostUnreachable)
             && !StaysDownAfterStalls(endpoint),
         Symptom = SymptomKind.Exit,
+        StepTemplate = "Cause not determined. Check the kernel log of node {node} for an OOM kill. Otherwise, look up the last log lines "
+            + "of member {member} under {MemberWillNotStart: Find the cause}.",
     };
 
     public static readonly Cause RestartedInTurn = RestartingRepeatedly with { State = null, NoticePeriod = TimeSpan.MaxValue };

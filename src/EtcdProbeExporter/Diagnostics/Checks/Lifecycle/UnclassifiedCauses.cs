@@ -17,6 +17,8 @@ internal static class UnclassifiedCauses
         Specificity = Specificity.Vague,
         NoticePeriod = Cause.JoinDuration,
         Condition = static (endpoint, _) => !endpoint.Probes.IsFirstRoundComplete && endpoint.StateDuration < Cause.JoinDuration,
+        StepTemplate = "Wait for the first probes of {endpoint}. If they do not complete within one interval plus the timeout, read the "
+            + "exporter's log output.",
     };
 
     public static readonly Cause Unknown = new("unknown", AlertCatalog.EndpointDown, RemediationAction.Investigate)
@@ -25,6 +27,7 @@ internal static class UnclassifiedCauses
         PastTense = "was in an unknown state",
         State = EndpointState.Unknown,
         Specificity = Specificity.Vague,
+        StepTemplate = "Cause not determined. Check the latest probe results of {endpoint}, and read the log output of member {member}.",
     };
 
     public static readonly Cause Flapping = new("comes_and_goes", AlertCatalog.EndpointDown, RemediationAction.Investigate)
@@ -32,5 +35,7 @@ internal static class UnclassifiedCauses
         PresentTense = "is flapping",
         PastTense = "was flapping",
         Symptom = SymptomKind.Failure,
+        StepTemplate = "Read the log output of member {member} on node {node} to find out why it is flapping. Do not restart the other "
+            + "members.",
     };
 }

@@ -20,7 +20,8 @@ internal static class ClientLoadSearch
         PastTense = "was overloaded by clients",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
-        OtherAlerts = AlertCatalog.DiskLatencyAlerts,
+        StepTemplate = "Find the client that sends the additional requests to member {member}, and throttle or fix it. On node {node}, ss "
+            + "-tin shows the bytes for each connection.",
     };
 
     /// <summary>

@@ -20,7 +20,8 @@ internal static class CpuSearch
         PastTense = "lacked CPU or memory",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
-        OtherAlerts = AlertCatalog.DiskLatencyAlerts,
+        StepTemplate = "Check the CPU limit and throttling of member {member}, and the CPU load, steal time and memory pressure of node "
+            + "{node}. A member that waits for CPU or memory also logs slow disk warnings.",
     };
 
     public static IEnumerable<DegradationEvidence> FindCpuStarvation(ClusterWindow window)

@@ -11,6 +11,8 @@ internal static class MemberLoadFindings
     public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Investigate)
     {
         RequiredEvidence = "A member is close to its open file limit.",
+        StepTemplate = "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that "
+            + "client, or follow {EtcdOpenFilesHigh: Mitigation}.",
     };
 
     public static IEnumerable<Finding> Evaluate(EndpointHealth member, ClusterState state, Thresholds thresholds)

@@ -13,12 +13,16 @@ internal static class MembershipCauses
         new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "An endpoint points to a member that is not in the member list.",
+            StepTemplate = "Correct the exporter's configuration only if the member was removed on purpose: delete its endpoint. "
+                + "Otherwise, follow {MemberWillNotStart: Replace a member}.",
         };
 
     public static readonly Cause NeverStarted =
         new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Start)
         {
             RequiredEvidence = "A member was added but has never started.",
+            StepTemplate = "Read the log output of member {member}, which has never started, then follow "
+                + "{EtcdMemberListMismatch: Mitigation}. Keep any old data.",
         };
 
     // Unlike a voting member, a learner does not raise the quorum size.
@@ -28,17 +32,23 @@ internal static class MembershipCauses
     {
         RequiredEvidence = "A member and the member list disagree on whether it is a learner.",
         NoticePeriod = ClusterState.MembershipChangeDuration,
+        StepTemplate = "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its "
+            + "log output.",
     };
 
     public static readonly Cause DuplicateMember =
         new("duplicate_member", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "Two endpoints point to the same member.",
+            StepTemplate = "Correct the exporter's configuration: list each member once, by its own address and not through a load "
+                + "balancer.",
         };
 
     public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Investigate)
     {
         RequiredEvidence = "The members report different member lists, or the list exceeds the discovery limit.",
+        StepTemplate = "Run etcdctl member list against each member, and read the log output of the member whose list differs. Do not add "
+            + "or remove members until they agree.",
     };
 
     // A member on the same host that has not started yet is likely the replacement, which will use the same endpoint.
@@ -56,6 +66,8 @@ internal static class MembershipCauses
                 && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
             FormatEvidence = static (_, cluster) => QuorumMessages.DescribeSize(cluster.View),
             IsMatchedByRules = true,
+            StepTemplate = "Correct the exporter's configuration only if the removal was intended: remove {endpoint}. If it was an "
+                + "accident, as by a pod's stop hook, follow {MemberWillNotStart: Replace a member}.",
         };
 
     // A member exits when it learns of its removal. One that is cut off from its peers keeps running.
@@ -71,7 +83,8 @@ internal static class MembershipCauses
         Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
         StepRunbook = AlertCatalog.SplitBrainPage.Name,
         Kind = CauseKind.Data,
-        OtherAlerts = [AlertCatalog.SplitBrainPage],
+        StepTemplate = "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing "
+            + "clients and back up the data directory on node {node}.",
     };
 
     public static readonly Cause ForeignCluster =
@@ -82,7 +95,8 @@ internal static class MembershipCauses
             PastTense = "belonged to another cluster",
             State = EndpointState.Foreign,
             Kind = CauseKind.Data,
-            OtherAlerts = [AlertCatalog.SplitBrainPage],
+            StepTemplate = "Correct the address in the exporter's configuration. If the address is right, that member was started as a "
+                + "separate cluster: keep clients from writing to it.",
         };
 
     /// <summary>Returns whether the cause is <see cref="NeverStarted"/> or its variant for a learner.</summary>

@@ -11,6 +11,11 @@ namespace EtcdProbeExporter.Diagnostics.Checks.Membership;
 /// </summary>
 internal static class SplitMemberCauses
 {
+    private const string StepWithoutQuorum =
+        "Check whether member {member} was restored on purpose. If so, remove the lost members from the exporter's endpoints. "
+        + "With discovery, list that member there and restart the exporter. "
+        + "Otherwise, keep clients from writing to that member, and follow the runbook EtcdSplitBrain.";
+
     public static readonly Cause SplitOff = new("split_off", AlertCatalog.SplitBrainPage, RemediationAction.Investigate)
     {
         RequiredEvidence = "The endpoint reports another cluster ID, and one member was seen there or alone advertises it.",
@@ -19,7 +24,8 @@ internal static class SplitMemberCauses
         State = EndpointState.Foreign,
         Kind = CauseKind.Data,
         Condition = HasSplitOff,
-        OtherAlerts = [AlertCatalog.MemberListMismatch],
+        StepTemplate = "Check whether {endpoint} was reassigned. If not, keep clients from writing to member {member}, keep every "
+            + "member's data, and compare both sides before you replace any member, as the runbook EtcdSplitBrain describes.",
     };
 
     // The kind is not Data, because no client can write to this member.
@@ -31,7 +37,8 @@ internal static class SplitMemberCauses
         ShortText = "down after a split brain",
         State = EndpointState.Unreachable,
         Condition = HasSplitOff,
-        OtherAlerts = [AlertCatalog.MemberListMismatch, AlertCatalog.SplitBrainPage],
+        StepTemplate = "Keep the data of member {member}, which may have writes that the others lack. Follow "
+            + "{EtcdSplitBrain: Copy and compare the data}.",
     };
 
     public static readonly Cause UnresponsiveAfterSplit = DownAfterSplit with
@@ -50,7 +57,7 @@ internal static class SplitMemberCauses
     {
         // An election alone must not change the step.
         var isQuorumLost = !view.HasEffectiveLeader && view.RespondingVoterCount < view.QuorumSize;
-        return isQuorumLost ? RunbookSteps.ForAlert(AlertCatalog.SplitBrainPage.Name).GetText("split_off_without_quorum") : null;
+        return isQuorumLost ? StepWithoutQuorum : null;
     }
 
     private static bool HasSplitOff(EndpointHealth endpoint, ClusterState cluster) =>

@@ -13,6 +13,8 @@ internal static class LargePacketFinding
             RequiredEvidence = "Requests with 4 KiB values fail while small ones succeed.",
             PresentTense = "is unreachable for large packets",
             PastTense = "was unreachable for large packets",
+            StepTemplate = "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and "
+                + "allow ICMP, as the runbook describes.",
         };
 
     public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state)

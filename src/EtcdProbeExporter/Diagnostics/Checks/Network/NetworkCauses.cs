@@ -21,8 +21,8 @@ internal static class NetworkCauses
             State = EndpointState.Unreachable,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.DnsUnresponsive),
-            OtherAlerts = [AlertCatalog.ExporterMisconfigured],
             IsMatchedByRules = true,
+            StepTemplate = "Repair the DNS server that the exporter uses. Do not restart the members; they may be healthy.",
         };
 
     public static readonly Cause DnsNameNotFound =
@@ -36,6 +36,8 @@ internal static class NetworkCauses
             Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, cluster) => HasProblem(endpoint, ConnectionProblem.HostNotFound)
                 && (endpoint.IsResponding || IsAliveForPeers(endpoint, cluster) || !IsKnownMemberAddress(endpoint.Probes, cluster)),
+            StepTemplate = "Correct the host name of {endpoint} in the exporter's configuration or in DNS. If the name is right, check "
+                + "that its member is running: a stopped pod has no DNS record.",
         };
 
     // The member responds to its peers but not to clients, so a restart would not help.
@@ -49,6 +51,8 @@ internal static class NetworkCauses
             State = EndpointState.Unreachable,
             Condition = static (endpoint, cluster) =>
                 !IsRefusing(endpoint) && IsAliveForPeers(endpoint, cluster) && HasWorkingScheme(endpoint, cluster),
+            StepTemplate = "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart "
+                + "member {member}; its peers still receive its messages.",
         };
 
     public static readonly Cause UnresponsiveNetworkPath = PartitionedFromClients with
@@ -69,6 +73,8 @@ internal static class NetworkCauses
             ShortText = "not accepting connections",
             State = EndpointState.Unreachable,
             Condition = static (endpoint, _) => endpoint.Probes.NewConnectionError is { Kind: not GrpcFailureKind.Tls },
+            StepTemplate = "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table "
+                + "on node {node}, and the open file limit.",
         };
 
     // A node that is down and a firewall that drops packets look the same.
@@ -77,6 +83,8 @@ internal static class NetworkCauses
         PresentTense = "is unreachable",
         PastTense = "was unreachable",
         State = EndpointState.Unreachable,
+        StepTemplate = "Cause not determined. Check whether node {node} is up and etcd is running there. If so, check the firewalls and "
+            + "routes to {endpoint}.",
     };
 
     public static readonly Cause PartitionedFromPeers =
@@ -91,7 +99,8 @@ internal static class NetworkCauses
                 && endpoint.Probes.Storage?.Samples is [var previous, var current]
                 && !current.HasReceivedHeartbeatsSince(previous, leader.MemberId),
             Symptom = SymptomKind.BriefOutage,
-            OtherAlerts = [AlertCatalog.EndpointDown, AlertCatalog.TermDivergence],
+            StepTemplate = "Repair the peer connection of member {member}: no heartbeats reach it. Its log output shows whether the "
+                + "network (port 2380), a peer URL or a certificate is at fault.",
         };
 
     /// <summary>

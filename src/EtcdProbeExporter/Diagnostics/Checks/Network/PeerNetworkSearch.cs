@@ -32,7 +32,8 @@ internal static class PeerNetworkSearch
         PastTense = "had a slow or unreliable peer link",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
-        OtherAlerts = [AlertCatalog.SnapshotSendFailing],
+        StepTemplate = "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. "
+            + "Do not restart member {member}.",
     };
 
     /// <summary>Finds the members whose own link is at fault.</summary>

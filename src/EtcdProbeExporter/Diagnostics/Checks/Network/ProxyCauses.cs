@@ -21,6 +21,7 @@ internal static class ProxyCauses
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
         Kind = CauseKind.BehindProxy,
         FormatEvidence = StallMessages.DescribeFailures,
+        StepTemplate = "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive.",
     };
 
     public static readonly Cause ProxyWritesPartlyStalled = ProxyPartlyUnresponsive with
@@ -45,6 +46,8 @@ internal static class ProxyCauses
         Kind = CauseKind.BehindProxy,
         FormatEvidence = static (endpoint, cluster) => StallMessages.DescribeSlowEndpoint(endpoint, cluster).Evidence,
         Symptom = SymptomKind.Slowness,
+        StepTemplate = "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive "
+            + "or slow.",
     };
 
     public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
@@ -57,5 +60,7 @@ internal static class ProxyCauses
         Condition = static (endpoint, _) =>
             HasProblem(endpoint, ConnectionProblem.NoBackend)
                 || (HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse) && endpoint.Probes.Kind != EndpointKind.Member),
+        StepTemplate = "Restore connectivity from {endpoint} to the members. The endpoint is a proxy or load balancer with no available "
+            + "backend.",
     };
 }

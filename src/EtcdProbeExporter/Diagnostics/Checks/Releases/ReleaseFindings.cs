@@ -10,6 +10,8 @@ internal static class ReleaseFindings
     public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Investigate)
     {
         RequiredEvidence = "A member runs a release with a known data loss or inconsistency bug.",
+        StepTemplate = "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. To reach the fixed release, follow "
+            + "{EtcdVersionsDiffer: Mitigation}.",
     };
 
     public static IEnumerable<Finding> CheckVersions(ClusterState state)

@@ -14,12 +14,15 @@ internal static class DiskSpaceFinding
         new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
         {
             RequiredEvidence = "The file system of disk.path is running out of space or inodes.",
+            StepTemplate = "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the "
+                + "data directory.",
         };
 
     public static readonly Cause DiskFull =
         new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
         {
             RequiredEvidence = "The file system of disk.path is almost full.",
+            StepTemplate = DiskSpaceLow.StepTemplate,
         };
 
     /// <summary>Returns the finding, or null if there is enough space or the free space is unknown.</summary>

@@ -25,6 +25,8 @@ internal static class NoSpaceCauses
             State = EndpointState.NoSpace,
             Condition = HasStaleAlarm,
             FormatEvidence = StallMessages.DescribeFailures,
+            StepTemplate = "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent "
+                + "entries, which points to its disk or its peer connections.",
         };
 
     // The state persists until the endpoint's probes have been repeated, which is one interval later.
@@ -38,6 +40,7 @@ internal static class NoSpaceCauses
         Symptom = SymptomKind.Failure,
         Condition = WasAlarmDisarmed,
         FormatEvidence = StallMessages.DescribeFailures,
+        StepTemplate = "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list.",
     };
 
     // The alarm outlasts a defragmentation and a restart with a larger quota.
@@ -52,6 +55,8 @@ internal static class NoSpaceCauses
             StopsWrites = true,
             Condition = static (_, cluster) => IsSpaceAvailable(cluster),
             FormatEvidence = static (endpoint, _) => QuotaFindings.DescribeDatabaseSize(endpoint.Probes),
+            StepTemplate = "Every member's database is below its quota. Check that the alarm is still active (etcdctl alarm list), then "
+                + "follow {DatabaseSpace: Disarm the alarm}.",
         };
 
     // One member's alarm makes all members reject writes.
@@ -64,6 +69,8 @@ internal static class NoSpaceCauses
         StopsWrites = true,
         Condition = static (endpoint, _) => HasRoom(endpoint.Probes) == true,
         FormatEvidence = static (endpoint, _) => QuotaFindings.DescribeDatabaseSize(endpoint.Probes),
+        StepTemplate = "Find the member whose database is full: compare each member's size with its quota. Then follow "
+            + "{EtcdAlarmNoSpace: Mitigation}.",
     };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
@@ -73,6 +80,8 @@ internal static class NoSpaceCauses
         PastTense = "was out of database space",
         State = EndpointState.NoSpace,
         StopsWrites = true,
+        StepTemplate = "Follow {DatabaseSpace: Compact and defragment; Disarm the alarm}. If the database stays full or fills again, find "
+            + "the writer with etcd-probe-exporter db-usage on a snapshot.",
     };
 
     // The members hold the same data, so deleting some for the sake of one member would be needless.
@@ -86,6 +95,8 @@ internal static class NoSpaceCauses
             && endpoint.Probes.Status?.DbSize < FindLargestQuota(cluster) * MaxQuotaRatioToDisarm,
         FormatEvidence = static (endpoint, cluster) => $"{QuotaFindings.DescribeDatabaseSize(endpoint.Probes)}; "
             + $"the largest quota is {DisplayFormat.FormatBytes(FindLargestQuota(cluster)!.Value)}",
+        StepTemplate = "Compare the quota of member {member} with the others', then follow "
+            + "{DatabaseSpace: Raise the quota; Disarm the alarm}. No data needs to be deleted.",
     };
 
     // Defragmentation shrinks the file to the size in use, so it helps only if that is well below the quota.
@@ -94,6 +105,8 @@ internal static class NoSpaceCauses
         Name = "fragmented",
         RequiredEvidence = "A NOSPACE alarm, and less than 80% of the quota is in use.",
         Condition = static (endpoint, _) => HasRoomAfterDefragmentation(endpoint.Probes),
+        StepTemplate = "Much of the database file is unused. Check each member's free disk space, then follow "
+            + "{DatabaseSpace: Defragment; Disarm the alarm}.",
     };
 
     /// <summary>Whether the cause is that of every member, whichever of them raised the alarm and is named by the alert.</summary>

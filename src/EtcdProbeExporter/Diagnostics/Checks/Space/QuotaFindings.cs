@@ -12,17 +12,23 @@ internal static class QuotaFindings
     public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Investigate)
     {
         RequiredEvidence = "A database has almost reached its quota.",
+        StepTemplate = "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow "
+            + "{EtcdDatabaseFillingUp: Mitigation}.",
     };
 
     public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Investigate)
     {
         RequiredEvidence = "A database uses 80% of its quota.",
+        StepTemplate = "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, then follow "
+            + "{EtcdDatabaseQuotaLow: Mitigation}.",
     };
 
     public static readonly Cause NotCompacted =
         new("not_compacted", AlertCatalog.DatabaseQuotaLow, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
         {
             RequiredEvidence = "A database uses 80% of its quota, and holds more than ten revisions for each key.",
+            StepTemplate = "The history is not being compacted. Check whether an API server should do that, then follow "
+                + "{DatabaseSpace: Compact and defragment; Enable auto-compaction}.",
         };
 
     public static readonly Cause FillingUpWithoutCompaction = NotCompacted with { Alert = AlertCatalog.DatabaseFillingUp };

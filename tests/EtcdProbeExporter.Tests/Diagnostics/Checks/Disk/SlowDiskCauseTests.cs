@@ -21,7 +21,7 @@ public sealed class SlowDiskCauseTests
             .Last(diagnosis => diagnosis.State.Endpoints[0] is { State: EndpointState.Unreachable, Restarts.FollowDiskStalls: true });
         var state = down.State with { Endpoints = [down.State.Endpoints[0] with { StateDuration = Seconds(secondsDown) }] };
 
-        AlertDiagnosis.Create(Diagnosis.Diagnose(state, down.Memory))!.FirstStep.Should().Match(step);
+        Diagnosis.Diagnose(state, down.Memory).ProblemStep!.Text.Should().Match(step);
     }
 
     [Theory]
@@ -35,7 +35,7 @@ public sealed class SlowDiskCauseTests
 
         var diagnosis = cluster.Run(60, leaderless, slow, isMajority ? slow : leaderless)[^1];
 
-        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().StartWith(isMajority ? "Reduce other I/O " : Phrases.CauseNotDetermined);
+        diagnosis.ProblemStep!.Text.Should().StartWith(isMajority ? "Reduce other I/O " : Phrases.CauseNotDetermined);
     }
 
     [Theory]

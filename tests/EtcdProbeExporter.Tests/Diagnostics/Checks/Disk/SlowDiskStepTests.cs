@@ -28,7 +28,7 @@ public sealed class SlowDiskStepTests
         var diagnosis = _cluster.Run(60, Fsyncs(leader), Fsyncs(second), Fsyncs(third))[^1];
 
         diagnosis.FirstStep!.Text.Should().Match(step);
-        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Be(diagnosis.FirstStep.Text);
+        diagnosis.ProblemStep!.Text.Should().Be(diagnosis.FirstStep.Text);
     }
 
     [Theory]
@@ -58,19 +58,19 @@ public sealed class SlowDiskStepTests
             Metrics = WithFsyncs(0.04) with { WalFsync = TestMemberMetrics.Disk((0.04, 1000), (stall, i == stalledMember ? 1 : 0)) },
         });
 
-        var diagnosis = AlertDiagnosis.Create(_cluster.Run(60, [.. members])[^1])!;
+        var diagnosis = _cluster.Run(60, [.. members])[^1];
 
-        diagnosis.Text.Should().Be("WAL fsync is slow on all members.");
-        diagnosis.FirstStep.Should().StartWith("Reduce other I/O on the slow disks. ");
+        AlertDiagnosis.Format(diagnosis).Should().Be("WAL fsync is slow on all members.");
+        diagnosis.ProblemStep!.Text.Should().StartWith("Reduce other I/O on the slow disks. ");
     }
 
     [Fact]
     public void Step_names_the_node_that_the_headline_calls_the_slowest()
     {
-        var diagnosis = AlertDiagnosis.Create(_cluster.Run(60, Fsyncs(0.11), Fsyncs(0.3), Fsyncs(0.11))[^1])!;
+        var diagnosis = _cluster.Run(60, Fsyncs(0.11), Fsyncs(0.3), Fsyncs(0.11))[^1];
 
-        diagnosis.Text.Should().Be("WAL fsync is slow on all members, and slowest on m2.");
-        diagnosis.FirstStep.Should().Contain("node m2: find the process");
+        AlertDiagnosis.Format(diagnosis).Should().Be("WAL fsync is slow on all members, and slowest on m2.");
+        diagnosis.ProblemStep!.Text.Should().Contain("node m2: find the process");
     }
 
     [Theory]
@@ -127,7 +127,7 @@ public sealed class SlowDiskStepTests
     [Theory]
     [InlineData(3, 1)]
     [InlineData(5, 2)]
-    public void Member_without_which_the_quorum_needs_a_slow_disk_comes_first_but_does_not_explain_the_disk(int size, int slowMembers)
+    public void Member_without_which_the_quorum_needs_a_slow_disk_comes_first(int size, int slowMembers)
     {
         var cluster = size == 5 ? CreateFiveMembers() : _cluster;
         var members = Enumerable.Range(0, size - 1).Select(i => i < slowMembers ? Fsyncs(0.8) : Healthy).Append(Down);
@@ -135,8 +135,7 @@ public sealed class SlowDiskStepTests
         var diagnosis = cluster.Run(90, [.. members])[^1];
 
         diagnosis.FirstStep!.Text.Should().Mention($"member m{size}", "Start a member");
-        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Be(diagnosis.FirstStep.Text);
-        ExplainedAlerts.Find(diagnosis).Should().NotBeEmpty().And.NotContain(explained => explained.Alert == "EtcdWalFsyncSlow");
+        diagnosis.ProblemStep!.Text.Should().Be(diagnosis.FirstStep.Text);
     }
 
     [Fact]

@@ -51,20 +51,6 @@ public sealed class ConfigurationStepTests
             .ContainAll("reads its trusted CA only at startup", "runbook EtcdCertificateExpiring").And.NotContainEquivalentOf("restart");
     }
 
-    [Theory]
-    [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateExpired, true)]
-    [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateRejected, true)]
-    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateUntrusted, true)]
-    [InlineData(FailureReason.Dns, ConnectionProblem.DnsUnresponsive, true)]
-    [InlineData(FailureReason.Connect, ConnectionProblem.ConnectionRefused, false)]
-    internal void Page_about_the_exporter_carries_the_step_only_for_its_own_causes(
-        FailureReason reason, ConnectionProblem problem, bool isCarried)
-    {
-        var diagnosis = Diagnosis.Diagnose(TestClusters.CreateState([Running(1), Running(2), Failing(3, reason, problem)]));
-
-        ExplainedAlerts.Find(diagnosis).Contains(("EtcdProbeExporterMisconfigured", "")).Should().Be(isCarried);
-    }
-
     [Fact]
     public void Advertised_name_that_does_not_resolve_is_not_to_be_corrected()
     {
@@ -103,8 +89,7 @@ public sealed class ConfigurationStepTests
 
         var diagnosis = Diagnosis.Diagnose(state);
 
-        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Contain("--peer-trusted-ca-file");
-        ExplainedAlerts.Find(diagnosis).Should().Contain(("EtcdClusterWritesFailing", ""));
+        diagnosis.ProblemStep!.Text.Should().Contain("--peer-trusted-ca-file");
         diagnosis.IsExporterMisconfigured.Should().BeFalse("the outage must still page");
     }
 

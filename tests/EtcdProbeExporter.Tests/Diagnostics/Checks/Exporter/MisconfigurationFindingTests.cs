@@ -69,7 +69,7 @@ public sealed class MisconfigurationFindingTests
         var diagnosis = Diagnosis.Diagnose(Denied(leader: 1) with { Access = new ProbeAccess("/p/", NeedsWrite: false, "bob", false) });
 
         diagnosis.Findings.Where(f => f.IsClusterImpact).Should().ContainSingle().Which.Text.Should().Mention("own user or configuration");
-        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should()
+        diagnosis.ProblemStep!.Text.Should()
             .Mention("read on the key prefix /p/", "etcd-probe-read read /p/", "grant-role bob etcd-probe-read");
     }
 

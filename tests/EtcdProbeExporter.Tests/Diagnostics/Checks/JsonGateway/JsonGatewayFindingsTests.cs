@@ -123,15 +123,14 @@ public sealed class JsonGatewayFindingsTests
     }
 
     [Fact]
-    public void Lost_gateway_changes_neither_the_step_nor_the_explained_alerts_of_a_hung_leader()
+    public void Lost_gateway_changes_neither_the_step_nor_the_diagnosis_of_a_hung_leader()
     {
         var alone = Diagnosis.Diagnose(TestClusters.HungLeader());
 
         var both = Diagnosis.Diagnose(AddGateways(TestClusters.HungLeader(), "404 404 404", setting: true));
 
         both.FirstStep!.Text.Should().Be(alone.FirstStep!.Text);
-        AlertDiagnosis.Create(both).Should().Be(AlertDiagnosis.Create(alone));
-        ExplainedAlerts.Find(both).Should().Equal(ExplainedAlerts.Find(alone));
+        AlertDiagnosis.Format(both).Should().Be(AlertDiagnosis.Format(alone));
         both.FindFault(both.State.Endpoints[0])!.Cause.Should().Be(alone.FindFault(alone.State.Endpoints[0])!.Cause);
     }
 

@@ -56,7 +56,6 @@ public sealed class SplitMemberTests
 
         FormatStep(diagnosis).Should().Be("split_off m3");
         diagnosis.MostUrgent!.Runbook.Should().Be("EtcdSplitBrain");
-        ExplainedAlerts.FindStep(diagnosis, AlertCatalog.SplitBrainPage, "").Should().BeSameAs(diagnosis.FirstStep);
         new ClusterReport(diagnosis).Headline.Should().Mention("m3", "split brain").And.NotContainAny("writable", "succeed");
         diagnosis.Findings.Should().NotContain(finding => finding.Text.Contains("not probed"));
     }
