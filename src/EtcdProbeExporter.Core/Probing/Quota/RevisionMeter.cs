@@ -20,12 +20,6 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
 {
     private const int DatabasePageSize = 4096;
 
-    /// <summary>
-    /// The space of one put of the large key, which release 1.1.0 overwrites every minute. Between small puts, each took about 13 kB on
-    /// etcd 3.7, because it splits their pages.
-    /// </summary>
-    private const int LargePutBytes = 3 * DatabasePageSize;
-
     /// <summary>A response fits in one packet, so that it does not block the connection on a path that drops large packets.</summary>
     private const int KeysPerRead = 8;
 
@@ -149,7 +143,7 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
     {
         var versions = new Dictionary<KeyGeneration, long>();
         ResponseHeader? header = null;
-        (ByteString From, ByteString End)[] ranges = [(keys.Cluster, ByteString.Empty), (keys.Large, ByteString.Empty), keys.EndpointRange];
+        (ByteString From, ByteString End)[] ranges = [(keys.Cluster, ByteString.Empty), keys.EndpointRange];
         foreach (var range in ranges)
         {
             var from = range.From;
@@ -165,7 +159,7 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
                 header = response.Message.Header;
                 foreach (var kv in response.Message.Kvs.Take(KeysPerRead))
                 {
-                    var putBytes = kv.Key == keys.Large ? LargePutBytes : EstimatePutBytes(kv.Key.Length, valueSize);
+                    var putBytes = EstimatePutBytes(kv.Key.Length, valueSize);
                     versions[new KeyGeneration(kv.Key.GetHashCode(), kv.CreateRevision, putBytes)] = kv.Version;
                 }
 

@@ -85,16 +85,7 @@ public sealed class RevisionCheckTests : IAsyncLifetime
         (await CheckAndPutAsync()).Should().BeTrue();
 
         reads.Should().BeLessThan(40);
-        (CountReads() - reads).Should().Be(3);
-    }
-
-    [Fact]
-    public async Task Large_puts_of_an_earlier_release_count()
-    {
-        _keys.Put("/etcd-probe/large", 40_000);
-        await StartExporterAsync();
-
-        (await CheckAndPutAsync()).Should().BeFalse();
+        (CountReads() - reads).Should().Be(2);
     }
 
     [Fact]
