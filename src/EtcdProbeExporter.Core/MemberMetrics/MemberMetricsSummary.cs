@@ -49,6 +49,9 @@ internal sealed record MemberMetricsSummary
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
 
+    /// <summary>Whether <see cref="PeerRoundTrips"/> omits a time that says nothing about its link. The signals still include it.</summary>
+    public bool HasDiscardedRoundTrip { get; init; }
+
     public double? PeerReceivedBytesPerSecond { get; init; }
 
     /// <summary>The CPU seconds used per second.</summary>

@@ -12,6 +12,9 @@ namespace EtcdProbeExporter.MemberMetrics;
 /// <param name="IsSinceStart">Whether the latency covers the life of the process, because the window has no observation.</param>
 internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, bool IsSinceStart = false)
 {
+    /// <summary>The share of the latest measurement in the moving average.</summary>
+    public const double AverageWeight = 1.0 / 8;
+
     /// <summary>The first record is this many times too low.</summary>
     public const double WarmUpFactor = 1 / AverageWeight;
 
@@ -24,8 +27,8 @@ internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, boo
     /// <summary>A younger process reports too little.</summary>
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(90);
 
-    private const double AverageWeight = 1.0 / 8;
-    private const double MeasurementsPerRecord = 30.0 / 4;
+    private const double SecondsPerMeasurement = 4;
+    private const double MeasurementsPerRecord = 30 / SecondsPerMeasurement;
 
     /// <summary>Allows for DNS and the TLS computations. One retransmission adds more: an eighth of at least 200 ms.</summary>
     private static readonly TimeSpan MaxSetupOverhead = TimeSpan.FromMilliseconds(20);
@@ -52,6 +55,10 @@ internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, boo
         var longestWithSetup = (RoundTripsWithSetup * faster.Mean) + MaxSetupOverhead;
         return added.LongestAtLeast > longestWithSetup ? added : faster;
     }
+
+    /// <summary>Returns how much of an excess in the moving average remains after the given time.</summary>
+    public static TimeSpan Fade(TimeSpan excess, TimeSpan elapsed) =>
+        excess * Math.Pow(1 - AverageWeight, elapsed.TotalSeconds / SecondsPerMeasurement);
 
     /// <summary>Returns the part of the round-trip time that is due to distance, because it has always been there.</summary>
     public TimeSpan GetDistance() => Usual.AtMost(Latency.Mean!.Value);

@@ -38,6 +38,14 @@ internal static class Signals
         Group = SignalGroup.Events,
     };
 
+    public static readonly Signal MeanRoundTrip = new(
+        "mean peer RTT", "etcd_network_peer_round_trip_time_seconds", Mean, Seconds, 0.005,
+        "Check the peer network (port 2380). A member that waits for CPU also responds late.")
+    {
+        Group = SignalGroup.ResourceDelays,
+        WarmUp = PeerRoundTrip.WarmUp,
+    };
+
     public static readonly Signal Snapshots = new(
         "snapshots started for clients", GetRequests("Snapshot"), Count, Number, 0.5,
         "Check when backups run, and to which disk they write.")
@@ -133,8 +141,7 @@ internal static class Signals
             new("mean WAL fsync", "etcd_disk_wal_fsync_duration_seconds", Mean, Seconds, 0.005, CheckDisk),
             new("mean backend commit", "etcd_disk_backend_commit_duration_seconds", Mean, Seconds, 0.01, CheckDisk),
             new("mean GC pause", "go_gc_duration_seconds", Mean, Seconds, 0.005, "Check the member's CPU limit, and its node's CPU load."),
-            new("mean peer RTT", "etcd_network_peer_round_trip_time_seconds", Mean, Seconds, 0.005,
-                "Check the peer network (port 2380). A member that waits for CPU also responds late.") { WarmUp = PeerRoundTrip.WarmUp },
+            MeanRoundTrip,
             new("peer disconnects", "etcd_network_disconnected_peers_total", Count, Number, 0.5, CheckPeerNetwork),
             new("messages dropped for peers", "etcd_network_peer_sent_failures_total", Count, Number, 5, CheckPeerNetwork)),
 

@@ -72,7 +72,9 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     {
         memory ??= DiagnosisMemory.None;
 
-        // 1. Observe: the latest probes and metrics become findings.
+        // 1. Observe: the latest probes and metrics become findings. A round trip to a member that did not respond is no evidence.
+        var silences = memory.Silences.Update(state, memory.Interval + memory.Timeout);
+        state = silences.DiscardRoundTrips(state);
         var slowRequests = SlowRequestFinding.Evaluate(state);
         var found = Observe(state, memory, slowRequests, exporterFindings);
 
@@ -102,6 +104,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var changes = ChangeTracker.Update(memory.Changes, faultOrSlowness ?? slowRequests, state, memory.Thresholds);
         var next = memory with
         {
+            Silences = silences,
             Ages = ages,
             Degradation = degradation,
             Changes = changes,

@@ -142,7 +142,8 @@ internal sealed record ChangeTracker(Baseline Baseline, Thresholds Thresholds)
 
                 // The whole time since the baseline includes a single event, and the last few seconds show the full size of a change.
                 var sinceBaseline = new SignalPeriod(before.End, latest);
-                var moved = Baseline.Compare(before, sinceBaseline, state.MayHaveBacklog ? null : history.Recent);
+                var moved = Baseline.Compare(before, sinceBaseline, state.MayHaveBacklog ? null : history.Recent)
+                    .Where(change => change.Signal != Signals.MeanRoundTrip || !endpoint.Probes.Metrics!.HasDiscardedRoundTrip);
                 changes.AddRange(moved.Select(change => new MemberChange(name, change, history)));
             }
         }

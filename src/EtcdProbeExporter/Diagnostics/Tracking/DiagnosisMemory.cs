@@ -22,6 +22,8 @@ internal sealed record DiagnosisMemory(TimeSpan Interval, TimeSpan Timeout)
     /// <summary>The last time that the cluster had more than two voting members, or null if that was not seen.</summary>
     public LargerMembership? LargerMembership { get; init; }
 
+    public PeerSilences Silences { get; init; } = PeerSilences.None;
+
     public FindingAges Ages { get; init; } = FindingAges.None;
 
     public DegradationTracker Degradation { get; init; } = DegradationTracker.None;
