@@ -59,9 +59,15 @@ internal static class TimelineEventFactory
         }
 
         var view = current.View;
-        var text = isLost ? "the cluster lost quorum" : "the loss of quorum ended";
-        var count = view.Voters is { } voters ? $": {view.RespondingVoterCount} of {voters.Count} voting members responded" : "";
-        yield return Create(current, EventKind.Membership, text + count) with
+        var count = $"{view.RespondingVoterCount} of {view.Voters?.Count} voting members responded";
+        var text = view switch
+        {
+            _ when isLost => $"the cluster lost quorum: {count}",
+            _ when view.RespondingVoterCount >= view.QuorumSize => $"the loss of quorum ended: {count}",
+            { FailureTolerance: null } => "it is no longer known whether the cluster has quorum",
+            _ => "the loss of quorum ended", // A successful request shows that before the members' statuses do.
+        };
+        yield return Create(current, EventKind.Membership, text) with
         {
             Before = wasLost ? "no_quorum" : "quorum",
             After = isLost ? "no_quorum" : "quorum",
