@@ -40,7 +40,7 @@ public sealed class SnapshotTests
     [Fact]
     public async Task Output_for_a_hung_WAL_matches_the_snapshots()
     {
-        var (report, metrics) = Simulate("log", durationSeconds: 40);
+        var (report, metrics, _) = Simulate("log", durationSeconds: 40);
         metrics.Refresh();
         var series = (await metrics.Registry.GetTextAsync()).Split('\n')
             .Where(line => line.Contains("etcd_cluster=", StringComparison.Ordinal))
@@ -61,10 +61,10 @@ public sealed class SnapshotTests
         var text = new StringBuilder();
         foreach (var fault in Faults)
         {
-            var (report, _) = Simulate(fault, durationSeconds: 115);
+            var (report, _, history) = Simulate(fault, durationSeconds: 115);
             text.Append("# ").AppendLine(fault)
-                .AppendJoin("", report.Events.Select(timelineEvent => $"{timelineEvent.At:mm:ss} {timelineEvent.Text}\n"))
-                .AppendLine(IncidentReportFormatter.FormatText(report.Incidents, report.TakenAt, null, int.MaxValue));
+                .AppendJoin("", history.Events.Select(timelineEvent => $"{timelineEvent.At:mm:ss} {timelineEvent.Text}\n"))
+                .AppendLine(IncidentReportFormatter.FormatText(report.Incidents, report.TakenAt, int.MaxValue));
         }
 
         SnapshotFile.ShouldBe("timelines.txt", text.ToString());
@@ -76,7 +76,8 @@ public sealed class SnapshotTests
         var text = new StringBuilder();
         foreach (var name in Recordings)
         {
-            var report = new Replay(InputRecording.Load(name), scrapeInterval: null).Last;
+            var replay = new Replay(InputRecording.Load(name), scrapeInterval: null);
+            var report = replay.Last;
             string[] lines =
             [
                 $"# {name}",
@@ -84,7 +85,7 @@ public sealed class SnapshotTests
                 $"alert: {AlertDiagnosis.Format(report.Diagnosis)}",
                 $"step: {report.Diagnosis.FirstStep?.Text}",
                 .. report.Diagnosis.Findings.Select(finding => $"finding: {finding.Text}"),
-                .. report.Events.DistinctBy(entry => entry.Kind).Select(entry => $"event: {entry.Text}"),
+                .. replay.Events.DistinctBy(entry => entry.Kind).Select(entry => $"event: {entry.Text}"),
             ];
             text.AppendJoin('\n', lines.Select(line => line.TrimEnd())).Append("\n\n");
         }
@@ -99,7 +100,7 @@ public sealed class SnapshotTests
     }
 
     /// <summary>Simulates three members. The first one has the fault from second 20 to second 50.</summary>
-    private static (ClusterReport Report, MetricsCollector Metrics) Simulate(string fault, int durationSeconds)
+    private static (ClusterReport Report, MetricsCollector Metrics, IncidentRecorder History) Simulate(string fault, int durationSeconds)
     {
         SimulatedEndpoint[] members = [new(1, fault, 20, 50), new(2, "", 0, 0), new(3, "", 0, 0)];
         var time = new ManualTimeProvider();
@@ -139,6 +140,6 @@ public sealed class SnapshotTests
             }
         }
 
-        return (report!, metrics);
+        return (report!, metrics, history);
     }
 }

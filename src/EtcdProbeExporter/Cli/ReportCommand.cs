@@ -44,7 +44,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
         Usage: etcd-probe-exporter report [flags]
 
         Lists the incidents recorded by a running exporter or in a journal file, with
-        their cause, duration and impact. Ends with each cluster's number of incidents,
+        their faults, times and impact. Ends with each cluster's number of incidents,
         time without writes and availability.
 
         Exit codes: 0 success, 1 the exporter or journal could not be read, 2 invalid
@@ -74,8 +74,18 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
 
         if (journal is not null)
         {
+            // A large journal takes a while to read and print, and a signal must end the command at any point.
+            return await BlockingCall.Start(() => PrintJournal(journal)).WaitAsync(cancellationToken);
+        }
+
+        var (document, error) = await ExporterClient.GetJsonAsync(
+            exporter, client, "api/v1/incidents", IncidentJson.Compact.IncidentsDocument, Timeout, cancellationToken);
+        return document?.Incidents is null ? context.Fail(error) : Print(document, context.Environment.Time.GetUtcNow(), exporter);
+
+        int PrintJournal(string path)
+        {
             // Report as of the last journal entry, because the exporter may have stopped and nothing later is known.
-            var (content, readError) = ReadJournal(journal);
+            var (content, readError) = ReadJournal(path);
             if (content?.LastSeen is not { } lastSeen)
             {
                 return context.Fail(readError);
@@ -89,10 +99,6 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
             };
             return Print(stored, lastSeen, link: null);
         }
-
-        var (document, error) = await ExporterClient.GetJsonAsync(
-            exporter, client, "api/v1/incidents", IncidentJson.Compact.IncidentsDocument, Timeout, cancellationToken);
-        return document?.Incidents is null ? context.Fail(error) : Print(document, context.Environment.Time.GetUtcNow(), exporter);
 
         int Print(IncidentsDocument found, DateTimeOffset observedAt, Uri? link)
         {
@@ -110,9 +116,9 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
             return context.WriteResult(format switch
             {
                 ReportFormat.Json => JsonSerializer.Serialize(report, IncidentJson.Indented.IncidentsDocument) + "\n",
-                ReportFormat.Markdown => IncidentReportFormatter.FormatMarkdown(report.Incidents, observedAt, link) + extent
+                ReportFormat.Markdown => IncidentReportFormatter.FormatMarkdown(report.Incidents, observedAt) + extent
                     + AvailabilityFormatter.FormatMarkdown(report.Summary!),
-                _ => IncidentReportFormatter.FormatText(report.Incidents, observedAt, link, width) + extent
+                _ => IncidentReportFormatter.FormatText(report.Incidents, observedAt, width) + extent
                     + AvailabilityFormatter.FormatText(report.Summary!, width),
             });
         }

@@ -140,8 +140,7 @@ internal static class CauseCatalog
         UnclassifiedCauses.NotEvaluated,
         UnclassifiedCauses.Unknown,
 
-        // These causes have no state, so the search by state never matches them. The code that detects one refers to it by name. If
-        // two share an alert, RecordedCauses.Find uses the first for a fault that was recorded without a cause.
+        // These causes have no state, so the search by state never matches them. The code that detects one refers to it by name.
         UnclassifiedCauses.Flapping,
         StartupCauses.LearnerCatchingUp,
         StartupCauses.RestartedInTurn,
@@ -209,10 +208,7 @@ internal static class CauseCatalog
         BackupFindings.BackupSmall,
     ];
 
-    /// <summary>
-    /// All cluster causes. The order is not a priority, except that <see cref="RecordedCauses.Find"/> uses the first cause with a given
-    /// alert for a fault that was recorded without a cause.
-    /// </summary>
+    /// <summary>All cluster causes. The order is not a priority.</summary>
     public static IReadOnlyList<Cause> Cluster { get; } =
     [
         ClusterCauses.QuorumLost,

@@ -83,9 +83,6 @@ internal sealed class IncidentRecorder(string cluster, TimeProvider time, Action
         }
     }
 
-    /// <summary>The start of the period that <see cref="Events"/> covers. Once that list is full, earlier events are dropped.</summary>
-    public DateTimeOffset? ObservedSince => _events.Count < MaxEvents ? _observedSince : _events[0].At;
-
     /// <summary>The time since which <see cref="Incidents"/> has every incident, or null before the first evaluation.</summary>
     public DateTimeOffset? RecordedSince => _closedIncidents.Count < Incident.MaxRetained ? _observedSince : _closedIncidents[0].Began;
 

@@ -36,6 +36,10 @@ internal sealed record AvailabilitySummary
     [Description("Share of the observed time in which the cluster accepted writes, from 0 to 1. Null if not_writable_seconds is.")]
     public double? Availability { get; init; }
 
+    [Description("Time during which no JSON gateway worked. It does not lower the availability. Absent if no row records any.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? JsonGatewayOutageSeconds { get; init; }
+
     [Description("The summary since the start of the cluster's coverage, if the period begins before that. Otherwise absent.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AvailabilitySummary? SinceFirstRecord { get; init; }
@@ -54,7 +58,8 @@ internal sealed record AvailabilitySummary
             var covered = coverage.FirstOrDefault(c => c.Cluster == cluster);
             var start = from ?? (covered?.Since <= until ? covered.Since : null);
             var selected = incidentsByCluster[cluster].Where(new ReportPeriod(start, Until: null).Overlaps).ToList();
-            var summary = new AvailabilitySummary { Cluster = cluster, Since = start, Until = until, Incidents = selected.Count };
+            var summary = new AvailabilitySummary { Cluster = cluster, Since = start, Until = until, Incidents = selected.Count }
+                .AddGatewayOutages(selected);
             if (covered is null || covered.Since > until)
             {
                 return summary;
@@ -66,6 +71,12 @@ internal sealed record AvailabilitySummary
         }
     }
 
+    private AvailabilitySummary AddGatewayOutages(List<Incident> incidents)
+    {
+        var seconds = incidents.SelectMany(incident => incident.GatewayOutages).Sum(outage => GetOverlap(outage.Since, outage.Until));
+        return this with { JsonGatewayOutageSeconds = seconds > 0 ? Math.Round(seconds, 3) : null };
+    }
+
     /// <summary>The available time is the covered time without the outages. Whatever is neither was not observed.</summary>
     private AvailabilitySummary AddTotals(List<Incident> incidents, Coverage coverage)
     {
@@ -73,39 +84,27 @@ internal sealed record AvailabilitySummary
             .Select(outage => (outage.Since, Until: outage.Until ?? (coverage.Until is null ? Until : GetEnd(outage)))).ToList();
         var dated = outages.Sum(outage => GetOverlap(outage.Since, outage.Until));
         var uncovered = dated - outages.Sum(outage => GetCovered(outage.Since, outage.Until, coverage));
-        var hidden = incidents.Sum(
-            incident => Math.Min(GetHiddenSeconds(incident), GetCovered(incident.Began, GetEnd(incident), coverage)));
-        var observed = Math.Max(0, GetCovered(Since!.Value, Until, coverage) + uncovered - hidden);
+        var observed = GetCovered(Since!.Value, Until, coverage) + uncovered;
         var summary = this with { Complete = true, NotObservedSeconds = Math.Round(GetOverlap(Since.Value, Until) - observed, 3) };
         if (observed <= 0)
         {
             return summary;
         }
 
-        var max = dated + incidents.Sum(incident => GetMaxInPeriod(incident, GetUndatedSeconds(incident)));
-        var min = dated + incidents.Sum(incident => GetMinInPeriod(incident, GetUndatedSeconds(incident)));
+        // Time without a row counts as far as it fits into the period, although it may lie in the rest of its incident.
+        var undated = incidents.Where(incident => GetUndatedSeconds(incident) > 0).ToList();
+        var total = dated + undated.Sum(incident => Math.Min(GetUndatedSeconds(incident), GetOverlap(incident.Began, incident.KnownUntil)));
         return summary with
         {
-            NotWritableSeconds = Math.Round(max, 3),
-            NotWritableIsUpperBound = max - min >= 1,
-            Availability = Math.Max(0, 1 - max / observed),
+            NotWritableSeconds = Math.Round(total, 3),
+            NotWritableIsUpperBound = undated.Exists(incident => incident.Began < Since || incident.KnownUntil > Until),
+            Availability = Math.Max(0, 1 - total / observed),
         };
     }
 
-    /// <summary>Returns the time without writes that has no row, because it was dropped or is from an older release.</summary>
+    /// <summary>Returns the time without writes that has no row, as in a long incident.</summary>
     private static double GetUndatedSeconds(Incident incident) =>
         Math.Max(0, Math.Round((incident.Cost.NotWritableSeconds ?? 0) - (incident.Outages?.Sum(outage => outage.Seconds) ?? 0), 2));
-
-    /// <summary>
-    /// Older releases left no gap in the coverage if they could not test writes. An incident of theirs without either figure does not
-    /// show whether writes worked at any time.
-    /// </summary>
-    private static double GetHiddenSeconds(Incident incident) => incident switch
-    {
-        { Outages: not null } => 0,
-        { Cost: { NotWritableSeconds: null, NotObservedSeconds: 0 } } => incident.DurationSeconds,
-        _ => incident.Cost.NotObservedSeconds,
-    };
 
     /// <summary>Returns how many seconds between the two times lie in the period and in no gap.</summary>
     private double GetCovered(DateTimeOffset from, DateTimeOffset to, Coverage coverage)
@@ -115,24 +114,12 @@ internal sealed record AvailabilitySummary
         return GetOverlap(from, end) - gaps;
     }
 
-    /// <summary>Returns as much of an undated outage as fits into the period.</summary>
-    private double GetMaxInPeriod(Incident incident, double seconds) => Math.Min(seconds, GetOverlap(incident.Began, GetEnd(incident)));
-
-    private double GetMinInPeriod(Incident incident, double seconds)
-    {
-        var end = GetEnd(incident);
-        var outside = (end - incident.Began).TotalSeconds - GetOverlap(incident.Began, end);
-        return Math.Max(0, seconds - outside);
-    }
-
     private static DateTimeOffset GetEnd(Outage outage) => outage.Since.AddSeconds(outage.Seconds);
-
-    private static DateTimeOffset GetEnd(Incident incident) => incident.Ended ?? incident.Began + incident.Duration;
 
     /// <summary>Returns how many seconds between the two times lie in the period.</summary>
     private double GetOverlap(DateTimeOffset from, DateTimeOffset to)
     {
-        var start = from > Since ? from : Since!.Value;
+        var start = from < Since ? Since.Value : from;
         var end = to < Until ? to : Until;
         return Math.Max(0, (end - start).TotalSeconds);
     }

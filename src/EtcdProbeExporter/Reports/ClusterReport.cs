@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Upgrade;
 
@@ -28,13 +28,14 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
     /// <summary>The open incident, or null if there is none or no history is recorded.</summary>
     public Incident? Incident => Incidents is [.., { Ended: null } open] ? open : null;
 
-    /// <summary>The most recent timeline events, oldest first.</summary>
-    public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
+    /// <summary>The time since which <see cref="Incidents"/> has every incident, or null if no history is recorded.</summary>
+    public DateTimeOffset? RecordedSince { get; init; }
 
-    /// <summary>
-    /// The start of the period that <see cref="Events"/> covers. Nothing is known about earlier times. Null if no history is recorded.
-    /// </summary>
-    public DateTimeOffset? ObservedSince { get; init; }
+    /// <summary>What changed when the problem began. Null if there is none, or the comparison would show an earlier incident.</summary>
+    public ChangeSummary? Changes =>
+        Incidents.Any(incident => incident.Ended is not null && incident.Overlaps(Diagnosis.Changes?.ComparedFrom, TakenAt))
+            ? null
+            : Diagnosis.Changes;
 
     /// <summary>The result of the etcd upgrade check, or null if the check was not requested.</summary>
     public UpgradePlan? Upgrade { get; init; }
@@ -44,11 +45,11 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
     /// The fault may have begun before the first probe, so durations are lower bounds.
     /// </summary>
     public string? Headline => IncidentTracker.Default.Update(Diagnosis, EvaluationDelta.Empty).Incident is { } incident
-        ? IncidentHeadline.FormatWithoutHistory(incident) : null;
+        ? StatusWording.GetHeadline(incident, Diagnosis, isSingleEvaluation: true) : null;
 
     /// <param name="history">The recorder that has just recorded the diagnosis.</param>
     public static ClusterReport Create(Diagnosis diagnosis, IncidentRecorder history) =>
-        new(diagnosis) { Incidents = history.Incidents, Events = history.Events, ObservedSince = history.ObservedSince };
+        new(diagnosis) { Incidents = history.Incidents, RecordedSince = history.RecordedSince };
 
     /// <summary>Creates a report whose only finding is an internal error, so that the cluster does not appear healthy.</summary>
     /// <param name="action">What the exporter failed to do with the cluster, such as "diagnose".</param>

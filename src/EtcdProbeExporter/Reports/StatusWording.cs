@@ -33,32 +33,32 @@ internal static class StatusWording
     public static string? GetProblem(ClusterReport report)
     {
         var diagnosis = report.Diagnosis;
-        if (report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident))
+        if (report.Incident is { HasOngoingFault: true } incident)
         {
-            var namesRollback = incident.Cause.Definition == RestoreFinding.RolledBack;
-            return namesRollback ? incident.Sentence : AddDataEvidence(incident.Sentence, diagnosis);
+            return GetHeadline(incident, diagnosis);
         }
 
         var finding = diagnosis.MostUrgent ?? FindNotice(diagnosis) ?? diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info);
         return finding?.Summary;
     }
 
-    /// <summary>Adds a consistency violation or a rollback to an incident's headline, which names only ongoing faults.</summary>
-    public static string AddDataEvidence(string headline, Diagnosis diagnosis)
+    /// <summary>Returns the headline of an ongoing incident, with any evidence about data in place of one of its sentences.</summary>
+    public static string GetHeadline(Incident incident, Diagnosis diagnosis, bool isSingleEvaluation = false)
     {
-        if (diagnosis.MostUrgent is { IsAboutData: true, IsFault: false, Cause: { } cause })
+        if (FindDataEvidence(diagnosis) is not { } evidence || incident.Cause.Definition == RestoreFinding.RolledBack)
         {
-            return $"The cluster {cause.PresentTense}. {headline}";
+            return IncidentHeadline.FormatLive(incident, IncidentHeadline.MaxLiveSentences, isSingleEvaluation);
         }
 
-        var rollback = diagnosis.Findings.FirstOrDefault(finding => finding.IsRollback);
-        if (rollback is null)
-        {
-            return headline;
-        }
-
-        return diagnosis.MostUrgent is { IsCriticalFault: true } ? $"{headline} {rollback.Headline}." : $"{rollback.Headline}. {headline}";
+        var faults = IncidentHeadline.FormatLive(incident, IncidentHeadline.MaxLiveSentences - 1, isSingleEvaluation);
+        return diagnosis.MostUrgent is { IsCriticalFault: true } ? $"{faults} {evidence}." : $"{evidence}. {faults}";
     }
+
+    /// <summary>Describes a consistency violation or a rollback, which outlasts its row. Null if there is none.</summary>
+    public static string? FindDataEvidence(Diagnosis diagnosis) =>
+        diagnosis.MostUrgent is { IsAboutData: true, IsFault: false, Cause: { } cause }
+            ? $"The cluster {cause.PresentTense}"
+            : diagnosis.Findings.FirstOrDefault(finding => finding.IsRollback)?.Headline;
 
     public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, IsNotice: true };
 

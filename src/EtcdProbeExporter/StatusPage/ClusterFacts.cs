@@ -46,7 +46,8 @@ internal static class ClusterFacts
             return new(Label, Unknown, Note: "no member is probed directly");
         }
 
-        var since = state.LeaderSince is { } at ? $"since {TimeFormat.FormatRecent(at, state.TakenAt)}" : "";
+        // The first leader that the exporter sees may have been elected long before.
+        var since = state is { LeaderSince: { } at, PreviousLeader: not null } ? $"since {TimeFormat.FormatRecent(at, state.TakenAt)}" : "";
         var previously = state.PreviousLeader is { } previous ? $"previously {MemberNames.Format(previous, view.MemberList)}" : "";
         string[] history = state.LeaderReelectedAt is { } reelectedAt
             ? [$"since {TimeFormat.FormatRecent(reelectedAt, state.TakenAt)}", "reelected"]

@@ -23,7 +23,7 @@ internal static class ClusterSection
         html.Add($"<span class=\"badge {GetCssClass(report.Diagnosis)}\">{GetStatusLabel(report.Diagnosis)}</span></h2>\n");
         LabeledValue.WriteList(html, "facts", ClusterFacts.Create(report));
         WriteFirstStep(html, report);
-        if (report.Diagnosis.Changes is { } changes)
+        if (report.Changes is { } changes)
         {
             html.Add($"<h3>{ChangeWording.GetTitle(changes)}</h3>\n");
             ChangeSection.Write(html, changes);
@@ -39,7 +39,6 @@ internal static class ClusterSection
 
         FindingList.Write(html, report.Diagnosis);
         IncidentSection.Write(html, report);
-        StateHistorySection.Write(html, report);
         html.AddLiteral("</section>\n");
     }
 

@@ -39,19 +39,21 @@ internal static class EndpointFacts
     }
 
     /// <summary>Returns the latest result of the JSON gateway probe, if there is one. The finding has the server's message.</summary>
-    public static IEnumerable<LabeledValue> GetJsonGateway(EndpointHealth endpoint)
+    public static IEnumerable<LabeledValue> GetJsonGateway(EndpointHealth endpoint, ClusterState state)
     {
         if (JsonGatewayState.FindResult(endpoint) is not { } result)
         {
             yield break;
         }
 
-        yield return new("JSON gateway", result.Failure switch
+        var isProblem = state.JsonGateways?.LastFailures.GetValueOrDefault(endpoint.Label) is { IsProblem: true };
+        var value = result.Failure switch
         {
             null => DisplayFormat.FormatLatency(result.Duration),
-            { Status: { } status } => $"HTTP {status}",
-            _ => "no response",
-        });
+            { Status: { } status } => $"HTTP {status}, while gRPC works",
+            _ => "no response, while gRPC works",
+        };
+        yield return new("JSON gateway", value, isProblem ? Severity.Critical : null);
     }
 
     /// <summary>Returns the measurements that support the endpoint's state. A healthy endpoint usually has none.</summary>

@@ -65,7 +65,7 @@ internal static partial class EndpointSection
         WriteResults(html, row.Skip(FirstOperationColumn), endpoint.Probes.Operations, cluster.Diagnosis.Thresholds);
         html.Add($"</tr>\n<tr class=\"more\"><td colspan=\"{OperationColumns.Length + 3}\">");
         LabeledValue.WriteList(html, "values evidence", EndpointFacts.GetEvidence(endpoint, cluster.State));
-        var memberValues = EndpointFacts.GetMemberStatus(endpoint).Concat(EndpointFacts.GetJsonGateway(endpoint));
+        var memberValues = EndpointFacts.GetMemberStatus(endpoint).Concat(EndpointFacts.GetJsonGateway(endpoint, cluster.State));
         LabeledValue.WriteList(html, "values member", memberValues);
         html.AddLiteral("</td></tr></tbody>\n");
     }

@@ -1,7 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Diagnostics.Tracking;
-using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Text;
@@ -11,31 +9,32 @@ namespace EtcdProbeExporter.StatusPage;
 /// <summary>Renders a cluster's retained incidents, newest first, each with a summary, a chart, its impact and its timeline.</summary>
 internal static class IncidentSection
 {
-    private const int MaxEvents = 30;
-
-    /// <summary>A longer timeline shows this many of its first events, and then the newest.</summary>
-    private const int LeadingEvents = 10;
-
     public static void Write(HtmlBuilder html, ClusterReport report)
     {
-        if (report.Incidents.Count == 0)
+        if (report.RecordedSince is null && report.Incidents.Count == 0)
         {
             return;
         }
 
-        html.AddLiteral("<h3>Incidents</h3>\n");
+        html.Add($"<h3>{RecentIncidents.FormatHeading(report)}</h3>\n");
+        if (RecentIncidents.Count(report) > 0)
+        {
+            var now = report.TakenAt;
+            IncidentChart.Write(html, report.Incidents, now - RecentIncidents.Window, now, at => TimeFormat.FormatRecent(at, now));
+        }
+
         foreach (var incident in report.Incidents.Reverse())
         {
             var isOpen = incident.Ended is null;
-            var isOngoing = IncidentHeadline.HasOngoingFault(incident);
+            var isOngoing = incident.HasOngoingFault;
+            var formatTime = TimeFormat.CreateIncidentFormatter(incident, report.TakenAt);
             html.Add($"<details class=\"incident\" data-key=\"{incident.Id}\"").AddLiteral(isOpen ? " open" : "");
             var cssClass = isOngoing ? incident.Level : "ok";
             var statusLabel = GetStatusLabel(incident, report);
             html.Add($"><summary><span class=\"badge {cssClass}\">{statusLabel}</span> <span class=\"muted\">");
-            html.Add($"{FormatPeriod(incident, report.TakenAt)}");
+            html.Add($"{FormatPeriod(incident, report.TakenAt)} ({IncidentDuration.Format(incident)})");
             html.Add($"</span> {(isOngoing ? "" : incident.Sentence)}</summary>\n"); // An ongoing incident leads the cluster's section.
-            LabeledValue.WriteList(html, "values", GetImpact(incident));
-            IncidentChart.Write(html, incident, report.TakenAt);
+            WriteRows(html, incident, formatTime);
             foreach (var changes in (incident.WhatChanged ?? []).Where(changes => !isOngoing || !IsShownAbove(changes, report)))
             {
                 html.Add($"<details class=\"minor\" data-key=\"changes {incident.Id} {changes.Since ?? incident.Began}\" open>");
@@ -45,7 +44,7 @@ internal static class IncidentSection
             }
 
             WriteMemberMetrics(html, incident);
-            WriteEvents(html, incident, TimeFormat.CreateIncidentFormatter(incident, report.TakenAt));
+            WriteEvents(html, incident, formatTime);
             html.AddLiteral("</details>\n");
         }
     }
@@ -59,7 +58,7 @@ internal static class IncidentSection
     }
 
     private static bool IsShownAbove(ChangeSummary changes, ClusterReport report) =>
-        report.Diagnosis.Changes is { } current && current.Since == changes.Since;
+        report.Changes is { } current && current.Since == changes.Since;
 
     private static string GetStatusLabel(Incident incident, ClusterReport report)
     {
@@ -73,39 +72,22 @@ internal static class IncidentSection
             return "not probed yet";
         }
 
-        return IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering";
+        return incident.HasOngoingFault ? "ongoing" : "recovering";
     }
 
-    private static IEnumerable<LabeledValue> GetImpact(Incident incident)
+    private static void WriteRows(HtmlBuilder html, Incident incident, Func<DateTimeOffset, string> formatTime)
     {
-        var cost = incident.Cost;
-        yield return new("Duration", IncidentDuration.Format(incident));
-        if (cost.NotWritableSeconds is { } seconds && seconds > 0)
+        html.Add($"<div class=\"rows\" id=\"{incident.Id}\">\n"); // A link to this ID expands the enclosing details element.
+        LabeledValue.WriteList(html, "values", IncidentImpact.Describe(incident).Select(cost => new LabeledValue(cost.Label, cost.Value)));
+        IncidentChart.Write(html, [incident], incident.Began, incident.KnownUntil, formatTime);
+        html.AddLiteral("<ol class=\"events\">\n");
+        foreach (var row in IncidentRow.Create(incident, formatTime))
         {
-            yield return new("Cluster not writable", IncidentDuration.FormatOutage(incident, seconds));
+            html.Add($"<li><span class=\"muted\">{row.Period}</span> ");
+            html.Add($"<span>{row.Text}<small class=\"muted\">{row.Evidence}</small></span></li>\n");
         }
 
-        foreach (var endpoint in cost.Endpoints)
-        {
-            yield return new(
-                $"{(endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint)} not writable",
-                IncidentDuration.FormatOutage(incident, endpoint.NotWritableSeconds));
-        }
-
-        if (cost.WritesFailed > 0)
-        {
-            yield return new("Failed probe writes", cost.WritesFailed.ToString());
-        }
-
-        if (cost.SlowestWriteSeconds is { } slowest)
-        {
-            yield return new("Slowest successful write", DisplayFormat.FormatLatency(TimeSpan.FromSeconds(slowest)));
-        }
-
-        if (incident.EndedBy is { } end)
-        {
-            yield return new("Ended by", end);
-        }
+        html.AddLiteral("</ol></div>\n");
     }
 
     /// <summary>The table is collapsed while the incident is open, because the current metrics are shown above.</summary>
@@ -128,23 +110,16 @@ internal static class IncidentSection
         }
 
         html.Add($"<details class=\"minor\" data-key=\"timeline {incident.Id}\"><summary>Timeline</summary>\n<ol class=\"events\">\n");
-        var hidden = Math.Max(0, incident.Timeline.Count - MaxEvents);
-        AddEvents(incident.Timeline.Take(LeadingEvents));
-        if (hidden > 0)
+        foreach (var (index, timelineEvent) in incident.Timeline.Index())
         {
-            var eventsUrl = $"api/v1/events?cluster={Uri.EscapeDataString(incident.Cluster)}";
-            html.Add($"<li class=\"muted\">{hidden + incident.EventsLeftOut} more: <a href=\"{eventsUrl}\">all events</a></li>\n");
-        }
-
-        AddEvents(incident.Timeline.Skip(LeadingEvents + hidden));
-        html.AddLiteral("</ol>\n</details>\n");
-
-        void AddEvents(IEnumerable<TimelineEvent> events)
-        {
-            foreach (var timelineEvent in events)
+            if (index == IncidentFactory.LeadingEvents && incident.EventsLeftOut > 0)
             {
-                html.Add($"<li><span class=\"muted\">{formatTime(timelineEvent.At)}</span> {timelineEvent.Text}</li>\n");
+                html.Add($"<li class=\"muted\">{incident.EventsLeftOut} events omitted</li>\n");
             }
+
+            html.Add($"<li><span class=\"muted\">{formatTime(timelineEvent.At)}</span> {timelineEvent.Text}</li>\n");
         }
+
+        html.AddLiteral("</ol>\n</details>\n");
     }
 }

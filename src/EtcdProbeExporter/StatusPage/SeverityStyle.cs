@@ -1,7 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -15,7 +13,4 @@ internal static class SeverityStyle
         Severity.Info => "ok",
         { } other => other.Label(),
     };
-
-    /// <summary>Returns the CSS class for the severity of the state's alert in a cluster with a leader.</summary>
-    public static string GetCssClass(EndpointState state) => GetCssClass(CauseCatalog.GetSeverity(state, hasLeader: true));
 }

@@ -26,7 +26,7 @@ public sealed class UnseenClusterTests
 
         check.ExitCode.Should().Be(1);
         check.Output.Should().ContainAll("is down", Unknown, "another node", "CRITICAL").And.NotContainAny("NOT WRITABLE", Outage);
-        (await exporter.GetPageAsync("/")).Should().ContainAll(Unknown, "another node").And.NotContainAny(Outage, "Cluster not writable");
+        (await exporter.GetPageAsync("/")).Should().ContainAll(Unknown, "another node").And.NotContainAny(Outage, "No endpoint ack");
         (await exporter.GetPageAsync("/api/v1/status")).Should().MatchRegex("\"writable\": ?null");
 
         // A total outage looks the same from every node, and must page with a diagnosis.

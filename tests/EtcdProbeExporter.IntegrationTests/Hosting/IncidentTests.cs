@@ -61,7 +61,7 @@ public sealed class IncidentTests : IDisposable
             ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "3s", "--exporter", url]);
         (report.ExitCode, journal.ExitCode, check.ExitCode).Should().Be((0, 0, 1), report.Errors + journal.Errors + check.Errors);
         report.Output.ReplaceLineEndings("").Replace("  ", " ", StringComparison.Ordinal).Should().StartWith("default: ")
-            .And.Contain($"{frozen.Name} is unresponsive").And.Contain($"{url}/runbooks/EtcdEndpointDown");
+            .And.Contain($"{frozen.Name} is unresponsive").And.Contain(" or later");
         journal.Output.Should().StartWith("# etcd incidents\n\n## default, ").And.Contain($"{frozen.Name} is unresponsive");
         check.Output.Should().Contain($"  since {incident.Began.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, for ");
         var json = await ExporterProcess.RunAsync(

@@ -71,7 +71,7 @@ public sealed class ReportSummaryTests : IDisposable
         AddIncident("04-06", 900, new() { NotWritableSeconds = 100, NotObservedSeconds = 300 });
 
         (await SummarizeAsync(April)).Should().BeEquivalentTo(
-            new { NotWritableSeconds = 100, NotObservedSeconds = 2 * 86400 + 900, Availability = 1 - 100.0 / (28 * 86400 - 900) });
+            new { NotWritableSeconds = 100, NotObservedSeconds = 2 * 86400 + 1500, Availability = 1 - 100.0 / (28 * 86400 - 1500) });
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class ReportSummaryTests : IDisposable
         .Match<AvailabilitySummary>(s => s.NotObservedSeconds == 7200 && s.NotWritableSeconds == null && s.Availability == null);
 
     [Theory]
-    [InlineData(600, "5 min 0 s 99.988%")]
+    [InlineData(600, "at most 5 min 0 s at least 99.988%")]
     [InlineData(100, "at most 1 min 40 s 0 s at least 99.996%")]
     public async Task Incident_across_midnight_counts_only_what_fits_into_the_month(int outageSeconds, string expected)
     {

@@ -88,8 +88,7 @@ public sealed class CauseDefinitionTests
 
     [Fact]
     public void Recorded_fault_selects_the_definition_for_its_state() =>
-        RecordedCauses.Find("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive, null).Should()
-            .BeSameAs(StartupCauses.RunningNotServing);
+        RecordedCauses.Find("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive).Should().BeSameAs(StartupCauses.RunningNotServing);
 
     [Fact]
     public void Disruptive_cause_is_never_selected_by_the_state_alone() =>
@@ -110,13 +109,6 @@ public sealed class CauseDefinitionTests
 
         GetCauseAndStep(cluster).Should().Be((cause, step));
     }
-
-    [Theory]
-    [InlineData("cut_from_peers")]
-    [InlineData("no_leader")]
-    [InlineData(null)]
-    public void Member_without_a_leader_that_was_recorded_as_down_is_no_outage_of_the_cluster(string? cause) =>
-        RecordedCauses.Find(cause, "EtcdEndpointDown", EndpointState.NoLeader, null).Alert.Should().BeSameAs(AlertCatalog.EndpointNoLeader);
 
     [Fact]
     public void Every_unhealthy_state_has_a_fallback_cause()

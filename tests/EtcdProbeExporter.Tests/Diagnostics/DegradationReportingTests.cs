@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Stalls;
 using EtcdProbeExporter.Reports;
@@ -61,9 +60,7 @@ public sealed class DegradationReportingTests
     {
         _cluster.Run(30, Down, Down, Down);
 
-        var lines = IncidentReportFormatter.FormatText([_cluster.Incident!], _cluster.Incident!.Began, null, 400).Split('\n');
-
-        lines.Where(line => line.StartsWith("  also", StringComparison.Ordinal) && line.Mentions(ProcessCauses.Down.PresentTense)).Should()
-            .SatisfyRespectively(second => second.Should().Contain("m2:2379"), third => third.Should().Contain("m3:2379"));
+        IncidentReportFormatter.FormatText([_cluster.Incident!], _cluster.Incident!.Began, 400).Should()
+            .ContainAll("  m1:2379 is down", "  m2:2379 is down", "  m3:2379 is down");
     }
 }

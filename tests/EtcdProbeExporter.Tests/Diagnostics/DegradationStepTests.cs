@@ -218,14 +218,14 @@ public sealed class DegradationStepTests
     }
 
     [Fact]
-    public void Writes_that_succeed_again_on_a_slow_disk_failed_in_the_past_tense()
+    public void Writes_that_succeed_again_on_a_slow_disk_leave_the_headline()
     {
         _cluster.Run(30, Healthy, SlowDisk with { Put = 5, State = EndpointState.WriteStalled }, Healthy);
         _cluster.Incident!.Sentence.Should().Mention("through m2", Phrases.HaveFailed);
 
         _cluster.Run(15, Healthy, SlowDisk, Healthy);
 
-        _cluster.Incident.Sentence.Should().Mention("through m2", "failed").And.NotContain(Phrases.HaveFailed);
+        _cluster.Incident.Sentence.Should().NotContain("failed");
     }
 
     [Fact]
@@ -251,20 +251,6 @@ public sealed class DegradationStepTests
         var incident = _cluster.Incident! with { Faults = [.. _cluster.Incident.Faults.Select(fault => fault with { Member = name })] };
 
         incident.Sentence.Should().StartWith(start);
-    }
-
-    [Fact]
-    public void Tense_of_the_failed_writes_follows_the_current_state_of_a_flapping_member()
-    {
-        for (var i = 0; i < 8; i++)
-        {
-            _cluster.Run(20, Healthy, Down, Healthy);
-            _cluster.Run(40, Healthy, Healthy, Healthy);
-        }
-
-        _cluster.Incident!.Sentence.Should().Mention("through m2", "failed").And.NotContain(Phrases.HaveFailed);
-        _cluster.Run(10, Healthy, Down, Healthy);
-        _cluster.Incident.Sentence.Should().Mention("through m2", Phrases.HaveFailed);
     }
 
     [Fact]

@@ -207,8 +207,50 @@ public sealed class CoverageTests
         GetAvailableSeconds(journal.Incidents, journal.Coverage, 130 + step).Should().BeLessThanOrEqualTo(30);
     }
 
+    /// <summary>Each run lasts 100 seconds, and begins 10 seconds after the previous one.</summary>
+    [Theory]
+    [InlineData(0, 7200, 0, 0)]
+    [InlineData(0, -7200, 0, 0)]
+    [InlineData(7200, 0, 0, 0)]
+    public void Run_with_a_wrong_clock_costs_only_its_own_time(params int[] offsets)
+    {
+        var lines = new List<string>();
+        TestIncidentRecorder? recorder = null;
+        foreach (var (run, offset) in offsets.Index())
+        {
+            var restored = run > 0 ? JournalContent.Parse(lines) : null;
+            recorder = new TestIncidentRecorder(restored) { UsesFreshResults = true, WritesCheckpoints = true };
+            recorder.AdvanceWallClock(TimeSpan.FromSeconds((110 * run) + offset));
+            recorder.Record(TestClusters.Healthy(), 100);
+            recorder.History.Stop("the exporter stopped");
+            lines.AddRange(recorder.Lines.Select(line => System.Text.Encoding.UTF8.GetString(line.ToBytes())));
+        }
+
+        var journal = JournalContent.Parse(lines);
+        journal.LastSeen.Should().Be(Start.AddSeconds(430));
+        foreach (var coverage in (Coverage[])[journal.Coverage.Single(), recorder!.History.Coverage!])
+        {
+            var summary = AvailabilitySummary.Create([], [coverage], since: null, Start.AddSeconds(430)).Single();
+            var runs = offsets.Count(offset => offset <= 0); // A run in the future lies outside the period.
+            ((summary.Until - summary.Since!.Value).TotalSeconds - summary.NotObservedSeconds).Should().BeApproximately(99 * runs, 1);
+        }
+    }
+
     [Fact]
-    public void Incident_that_is_open_across_an_upgrade_keeps_its_unobserved_time()
+    public void Time_counts_again_as_soon_as_the_clock_of_a_running_exporter_is_corrected()
+    {
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy(), 100);
+        recorder.AdvanceWallClock(TimeSpan.FromHours(2));
+        recorder.Record(TestClusters.Healthy(), 50);
+        recorder.AdvanceWallClock(TimeSpan.FromHours(-2));
+        recorder.Record(TestClusters.Healthy(), 100);
+
+        GetAvailableSeconds([], [recorder.History.Coverage!], 250).Should().Be(199);
+    }
+
+    [Fact]
+    public void Incident_of_an_older_release_that_hid_the_writes_is_not_observed()
     {
         var old = new TestIncidentRecorder();
         old.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 100);
@@ -221,7 +263,7 @@ public sealed class CoverageTests
         recorder.AdvanceWallClock(TimeSpan.FromSeconds(100));
         recorder.Record(TestClusters.Healthy(), 20);
 
-        GetAvailableSeconds(recorder.History.Incidents, [recorder.History.Coverage!], 120).Should().BeApproximately(40, 2);
+        GetAvailableSeconds(recorder.History.Incidents, [recorder.History.Coverage!], 120).Should().BeApproximately(20, 2);
     }
 
     /// <summary>Such a journal counted the exporter's own failures as outages, and has no line for a healthy cluster.</summary>
@@ -239,10 +281,11 @@ public sealed class CoverageTests
     public void Too_many_gaps_keep_the_start_and_lose_only_the_shortest_observed_period()
     {
         var coverage = Enumerable.Range(1, Coverage.MaxGaps).Aggregate(
-            new Coverage { Cluster = "prod", Since = Start }, (c, day) => c.AddGap(Start.AddDays(day), Start.AddDays(day + 0.5)));
+            new Coverage { Cluster = "prod", Since = Start },
+            (c, day) => c.Suspend(Start.AddDays(day)).Resume(Start.AddDays(day + 0.5)));
 
         var end = Start.AddDays(Coverage.MaxGaps + 0.7);
-        var merged = coverage.AddGap(end.AddHours(-1), end);
+        var merged = coverage.Suspend(end.AddHours(-1)).Resume(end);
 
         merged.Since.Should().Be(Start);
         merged.Gaps.Should().Equal([.. coverage.Gaps.SkipLast(1), coverage.Gaps[^1] with { Until = end }]);

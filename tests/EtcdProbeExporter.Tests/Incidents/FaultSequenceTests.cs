@@ -56,7 +56,8 @@ public sealed class FaultSequenceTests
         reports[^1].Incidents.Should().HaveCount(2, "two quiet minutes separate them");
         var incident = reports[^1].Incidents[0];
         incident.Faults.Where(fault => fault.Endpoint is not null).Select(fault => Math.Round(fault.Seconds)).Should().Equal(40, 40, 40);
-        incident.Sentence.Should().Mention("m3 was down 3 times (flapping)", "through m3 failed for 2 min", "in total");
+        incident.Sentence.Should().Be("m3 was down 3 times. The cluster remained writable.");
+        reports[200].Incident!.Sentence.Should().Be("m3 is down. Writes through m3 have failed for 17 s. The cluster is still writable.");
         reports.Last(report => report.Incident?.Id == incident.Id).TakenAt.Should().Be(incident.Ended!.Value.AddSeconds(59));
     }
 
@@ -72,12 +73,23 @@ public sealed class FaultSequenceTests
     }
 
     [Fact]
-    public void Headline_names_the_faults_in_order_each_with_its_own_failed_writes()
+    public void Headline_names_each_fault_once_in_the_order_in_which_they_began()
     {
-        var incidents = Replay(new(new(Slow, 2, 60, 200), new(Down, 3, 220, 255)));
+        var incidents = Replay(new(new(Slow, 2, 60, 200), new(Down, 3, 220, 255), new(Down, 2, 270, 290), new(Down, 3, 310, 330)));
 
         incidents.Should().ContainSingle().Which.Sentence.Should()
-            .Be("m2 was slow. m3 was down. Writes through m3 failed for 35 s. The cluster remained writable.");
+            .Be("m2 was slow. m3 was down 2 times, and m2 had the same problem. The cluster remained writable.");
+    }
+
+    [Fact]
+    public void Live_headline_times_only_the_current_outage()
+    {
+        var reports = new FaultSequence(new(Down, 2, 60, 90), new(Down, 3, 60, 90), new(Down, 2, 110, 200), new(Down, 3, 140, 200))
+            .Replay();
+
+        reports[130].Incident!.Sentence.Should().Be("m2 is down. Writes through m2 have failed for 18 s. The cluster is writable.");
+        reports[160].Incident!.Sentence.Should().Be(
+            "m2 is down, and m3 has the same problem. The cluster has lost quorum. Writes have failed on all endpoints for 22 s.");
     }
 
     [Fact]
@@ -148,7 +160,7 @@ public sealed class FaultSequenceTests
         ToSeconds(incident.Began) < fault.To && ToSeconds(incident.Ended!.Value) > fault.From;
 
     /// <summary>Returns faults that follow each other within or after the recovery period. Members also go down together.</summary>
-    private static List<SimulatedFault> Generate(Random random)
+    internal static List<SimulatedFault> Generate(Random random)
     {
         var faults = new List<SimulatedFault>();
         for (var i = 0; i < 4; i++)

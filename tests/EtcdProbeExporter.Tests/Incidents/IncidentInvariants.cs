@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports;
@@ -60,9 +61,13 @@ internal static partial class IncidentInvariants
     {
         var cost = incident.Cost;
         var sentence = incident.Sentence;
-        if (cost.NotWritableSeconds > 0 && (ClaimsWritable().IsMatch(sentence) || !sentence.Contains("on all endpoints")))
+        var hasOutage = incident.HasOngoingFault
+            ? incident is { Outages: [.., { Until: null }], WritesSucceed: false }
+            : cost.NotWritableSeconds > 0;
+        if (hasOutage != sentence.Contains("failed on all endpoints")
+            || (cost.NotWritableSeconds > 0 && ClaimsWritable().IsMatch(sentence)))
         {
-            yield return "it does not report its outage";
+            yield return "it disagrees with its outages";
         }
 
         if (cost.WritesFailed > 0 && ClaimsNoFailure().IsMatch(sentence))
@@ -70,9 +75,22 @@ internal static partial class IncidentInvariants
             yield return $"{cost.WritesFailed} writes failed";
         }
 
-        var stored = GetOutages(incident).Concat(FaultGroup.Create(incident).Select(group => group.NotWritableSeconds ?? 0))
-            .Select(IncidentDuration.FormatSeconds).ToList();
-        var shown = OutageDuration().Matches($"{sentence}; {IncidentReportFormatter.FormatImpact(incident)}");
+        var sentences = sentence.Split(". ");
+        if (incident.HasOngoingFault && (sentences.Length > 3 || PastTense().IsMatch(sentence)))
+        {
+            yield return "the live headline is long, or is about the past";
+        }
+
+        var rows = IncidentRow.Create(incident, TimeFormat.FormatTimeOfDay).Select(row => $"{row.Text} {row.Fault?.Text}");
+        if (sentences.Distinct().Count() < sentences.Length || rows.Append(sentence).Any(text => text.Contains("repeatedly")))
+        {
+            yield return "it repeats a sentence, or describes one period as repeated";
+        }
+
+        var stored = GetOutages(incident).Concat(incident.Faults.Select(fault => fault.NotWritableSeconds ?? 0))
+            .Concat(incident.Outages!.Select(outage => outage.Seconds)).Select(IncidentDuration.FormatSeconds).ToList();
+        var impact = IncidentImpact.Describe(incident).Select(fact => $"{fact.Label} {fact.Value}");
+        var shown = OutageDuration().Matches(string.Join("; ", impact.Prepend(sentence)));
         foreach (var duration in shown.Select(match => match.Groups["duration"].Value).Except(stored))
         {
             yield return $"the JSON has no outage of {duration}";
@@ -93,8 +111,10 @@ internal static partial class IncidentInvariants
             yield return "the cluster was not writable";
         }
 
-        if (states.Exists(s => s.View.FailureTolerance < 0 && s.View.RespondingVoterCount < s.View.QuorumSize)
-            && !(incident.Sentence.Contains("lost quorum") && incident.Timeline.Any(e => e.Text.Contains("lost quorum"))))
+        // A live headline names only a loss that continues.
+        var named = incident.HasOngoingFault ? states.TakeLast(1) : states;
+        if ((named.Any(HasLostQuorum) && !incident.Sentence.Contains("lost quorum"))
+            || (states.Exists(HasLostQuorum) && !incident.Timeline.Any(e => e.Text.Contains("lost quorum"))))
         {
             yield return "it does not name the lost quorum";
         }
@@ -111,6 +131,9 @@ internal static partial class IncidentInvariants
         }
     }
 
+    private static bool HasLostQuorum(ClusterState state) =>
+        state.View.FailureTolerance < 0 && state.View.RespondingVoterCount < state.View.QuorumSize;
+
     private static bool IsOutage(ProbeResult failure) =>
         failure.Failure is not (FailureReason.Unauthenticated or FailureReason.PermissionDenied or FailureReason.ClusterMismatch);
 
@@ -119,6 +142,9 @@ internal static partial class IncidentInvariants
 
     [GeneratedRegex("(still|remained) writable|continued to succeed")]
     private static partial Regex ClaimsWritable();
+
+    [GeneratedRegex(@"\b(earlier(?! revision)|was (down|slow|unresponsive)|had|remained|in total)\b")]
+    private static partial Regex PastTense();
 
     [GeneratedRegex("continued to succeed|show no write outage")]
     private static partial Regex ClaimsNoFailure();

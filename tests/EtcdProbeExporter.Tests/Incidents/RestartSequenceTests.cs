@@ -132,7 +132,7 @@ public sealed class RestartSequenceTests : IDisposable
 
         var incident = (await RunAsync(sequence, new Run(80, 80, IsKilled: false))).GetIncidents().Should().ContainSingle().Subject;
 
-        IncidentHeadline.HasOngoingFault(incident).Should().BeFalse();
+        incident.HasOngoingFault.Should().BeFalse();
         incident.Sentence.Should().Contain("lost quorum").And.NotContain("has lost quorum");
         incident.Outages.Should().ContainSingle().Which.EndNotObserved.Should().BeTrue();
     }

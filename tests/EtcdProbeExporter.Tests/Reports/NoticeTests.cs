@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Tests.Reports;
 public sealed class NoticeTests
 {
     private static readonly ClusterReport AllDegraded =
-        new(WithNotice(Cluster(), "m1:2379", "m2:2379", "m3:2379")) { ObservedSince = TestClusters.Now.AddHours(-1) };
+        new(WithNotice(Cluster(), "m1:2379", "m2:2379", "m3:2379")) { RecordedSince = TestClusters.Now.AddHours(-1) };
 
     [Fact]
     public void Check_leads_with_the_note_and_never_says_healthy() =>
@@ -29,7 +29,7 @@ public sealed class NoticeTests
         Render(AllDegraded).Should()
             .ContainAll(
                 "<title>NOTICE: prod", "prod <span class=\"badge notice\">notice<", "<p class=\"sentence\">the disks are slow<",
-                "Check again in a few minutes", "<span class=\"badge warning\">degraded<", "m1: degraded now")
+                "Check again in a few minutes", "<span class=\"badge warning\">degraded<")
             .And.NotContainAny("healthy", "No problems", "badge ok");
 
     [Fact]

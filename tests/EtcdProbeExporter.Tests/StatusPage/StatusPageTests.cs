@@ -24,7 +24,7 @@ public sealed class StatusPageTests
     [Fact]
     public void Page_shows_leader_endpoint_states_findings_and_runbook_links()
     {
-        var baseState = TestClusters.HungLeader() with { LeaderSince = TestClusters.Now.AddHours(-29) };
+        var baseState = TestClusters.HungLeader();
         var state = TestClusters.CreateReport(baseState with
         {
             Endpoints = [.. baseState.Endpoints.Select(e => e with { Since = TestClusters.Now.AddSeconds(-533) })],
@@ -34,7 +34,7 @@ public sealed class StatusPageTests
         page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("since 02:51:07");
         page.Should().ContainAll(state.Diagnosis.Findings.Select(f => f.Summary)).And.Contain(state.Diagnosis.Findings[0].Evidence);
         GetValues(page, "facts").Should().Equal(
-            "Writable: Yes", "Leader: m2 (since 2026-02-27 22:00)", "Term: 12083", "Failure tolerance: 0 (3 voting members)",
+            "Writable: Yes", "Leader: m2", "Term: 12083", "Failure tolerance: 0 (3 voting members)",
             "Split brain: No (stale leader only)");
         page.Should().ContainAll(state.Diagnosis.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
         page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes stalled</span>");
@@ -62,6 +62,17 @@ public sealed class StatusPageTests
         var state = TestClusters.Healthy() with { PreviousLeader = new LeaderClaim(3, "", "", 1) };
 
         GetValues(RenderPage(TestClusters.CreateReport(state)), "facts").Should().Contain("Leader: m1 (previously m3)");
+    }
+
+    [Theory]
+    [InlineData(false, "Leader: m1")]
+    [InlineData(true, "Leader: m1 (since 2026-02-27 22:00, previously m3)")]
+    public void Leader_has_a_time_only_if_the_exporter_saw_it_take_over(bool hasChanged, string expected)
+    {
+        var previous = hasChanged ? new LeaderClaim(3, "m3", "m3:2379", 1) : null;
+        var state = TestClusters.Healthy() with { LeaderSince = TestClusters.Now.AddHours(-29), PreviousLeader = previous };
+
+        GetValues(RenderPage(TestClusters.CreateReport(state)), "facts").Should().Contain(expected);
     }
 
     [Fact]

@@ -8,6 +8,9 @@ namespace EtcdProbeExporter.Diagnostics.Tracking;
 /// <param name="Members">The metrics by endpoint.</param>
 internal sealed record Baseline(Instant Onset, DateTimeOffset OnsetUtc, IReadOnlyDictionary<string, MemberMetricsSummary> Members)
 {
+    /// <summary>When the earliest of the members' periods began, or null if no member was sampled before the onset.</summary>
+    public DateTimeOffset? StartedAt => OnsetUtc - (Onset - Members.Keys.Min(endpoint => FindPeriod(endpoint)?.Start.At));
+
     /// <summary>When the earliest of the members' periods ended, or null if no member was sampled before the onset.</summary>
     public DateTimeOffset? EndedAt => OnsetUtc - (Onset - Members.Keys.Min(endpoint => FindPeriod(endpoint)?.End.At));
 

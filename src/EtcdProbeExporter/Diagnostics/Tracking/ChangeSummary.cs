@@ -17,6 +17,9 @@ internal sealed record ChangeSummary
     [Description("The changes. Work comes before the delays that it causes.")]
     public IReadOnlyList<Change> Changes { get => field ?? []; init => field = value?.Where(c => c is { Text: { }, Check: { } }).ToList(); }
 
+    /// <summary>The start of the time before the problem. Null if it was not sampled, or the summary was read from JSON.</summary>
+    internal DateTimeOffset? ComparedFrom { get; init; }
+
     /// <summary>
     /// Returns this comparison with the largest value that each signal has had. A problem is still reported for a while after its repair,
     /// and the healthy samples of that time dilute the later values.

@@ -157,6 +157,7 @@ internal sealed record ChangeTracker(Baseline Baseline, Thresholds Thresholds)
             Changes = new ChangeSummary
             {
                 Since = Baseline.EndedAt,
+                ComparedFrom = Baseline.StartedAt,
                 Members = comparedMembers,
                 Changes = [.. shown.Select(signal => Change.Create(signal.LargestChange, signal.MemberNames, state.View))],
             },

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Incidents.Tracking;
 namespace EtcdProbeExporter.Incidents.Journal;
 
 /// <summary>The events and incidents read from a journal, which one or more exporters wrote.</summary>
-/// <param name="Events">The events in the order in which they occurred.</param>
+/// <param name="Events">The latest events of each cluster, in the order in which they occurred.</param>
 /// <param name="IncidentLines">
 /// One line for each incident, in the order in which they began. It has the full timeline, and is dated when its writer was last seen.
 /// </param>
@@ -14,6 +14,9 @@ internal sealed record JournalContent(
 {
     /// <summary>The closed incidents that an exporter retains of each cluster, and an open one.</summary>
     public const int RestoredIncidents = Incident.MaxRetained + 1;
+
+    /// <summary>The limit for each cluster. Every line of an open incident searches these events, and a closed one has its own.</summary>
+    public const int MaxEvents = 1000;
 
     /// <summary>Events up to this long before the first failed request also belong to the incident.</summary>
     private static readonly TimeSpan EventLeadTime = TimeSpan.FromSeconds(5);
@@ -33,7 +36,7 @@ internal sealed record JournalContent(
     /// <summary>The writer that last named each cluster.</summary>
     private Dictionary<string, string> WriterByCluster { get; init; } = [];
 
-    public static JournalContent Parse(IEnumerable<string> lines) => Parse(lines, maxIncidents: int.MaxValue, maxEvents: int.MaxValue);
+    public static JournalContent Parse(IEnumerable<string> lines) => Parse(lines, maxIncidents: int.MaxValue, MaxEvents);
 
     /// <summary>Keeps only what an exporter holds of each cluster, so that the memory does not depend on the size of the journal.</summary>
     public static JournalContent ParseRecent(IEnumerable<string> lines) => Parse(lines, RestoredIncidents, IncidentRecorder.MaxEvents);
@@ -44,7 +47,8 @@ internal sealed record JournalContent(
         var incidents = new LatestIncidents(maxIncidents);
         var lastSeenByWriter = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
         var writerByCluster = new Dictionary<string, string>(StringComparer.Ordinal);
-        var endOfRunByIncident = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
+        var runByWriter = new Dictionary<string, Run>(StringComparer.Ordinal);
+        var runByIncident = new Dictionary<string, Run>(StringComparer.Ordinal);
         var coverage = new JournalCoverage(incidents);
         DateTimeOffset? lastSeen = null;
         var recordedSince = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
@@ -52,23 +56,24 @@ internal sealed record JournalContent(
         {
             // The copy of an incident keeps the time of its original.
             var writer = line.Writer ?? "";
-            lastSeen = line.At < lastSeen ? lastSeen : line.At;
-            if (line.ShowsProbing && (line.Incident is null || line.At > lastSeenByWriter.GetValueOrDefault(writer)))
+            var isCurrent = line is { ShowsProbing: true, Incident: null }; // Its time counts even if the clock was set back.
+            lastSeen = isCurrent || !(line.At < lastSeen) ? line.At : lastSeen;
+            if (isCurrent || (line.ShowsProbing && line.At > lastSeenByWriter.GetValueOrDefault(writer)))
             {
                 lastSeenByWriter[writer] = line.At;
             }
 
             // The lines of a later process do not show that an open incident went on.
-            foreach (var open in line.IsStartOrStop ? incidents.Lines.Where(l => l.Writer == line.Writer && l.Incident!.Ended is null) : [])
+            if (line.IsStartOrStop && runByWriter.Remove(writer, out var endedRun))
             {
-                endOfRunByIncident.TryAdd(open.Incident!.Id, lastSeenByWriter[writer]);
+                endedRun.LastSeen = lastSeenByWriter[writer];
             }
 
             // An incident's line does not count, because it can be a copy from a file that is gone.
             string?[] named = [line.Event?.Cluster, .. line.Monitored ?? line.Clusters ?? []];
             foreach (var name in named.OfType<string>())
             {
-                recordedSince.TryAdd(name, line.At);
+                recordedSince[name] = new[] { recordedSince.GetValueOrDefault(name, line.At), line.At }.Min();
                 writerByCluster[name] = writer;
             }
 
@@ -92,7 +97,7 @@ internal sealed record JournalContent(
 
         var completed =
             from line in incidents.Lines
-            let endOfRun = endOfRunByIncident.GetValueOrDefault(line.Incident!.Id, lastSeenByWriter[line.Writer ?? ""])
+            let endOfRun = runByIncident[line.Incident!.Id].LastSeen ?? lastSeenByWriter[line.Writer ?? ""]
             let seenAt = line.MayBeOutdated ? line.At : endOfRun
             orderby line.Incident!.Began
             select line with { At = seenAt, Incident = AddTime(AddEvents(line.Incident!), seenAt - line.At) };
@@ -114,7 +119,8 @@ internal sealed record JournalContent(
                 return;
             }
 
-            endOfRunByIncident.Remove(incident.Id);
+            runByWriter.TryAdd(line.Writer ?? "", new Run());
+            runByIncident[incident.Id] = runByWriter[line.Writer ?? ""];
 
             // The first events of a long incident are added now, because later events displace them.
             var merged = incident.Timeline.Count > 0 ? incident : incident with { Timeline = known?.Timeline ?? [] };
@@ -150,12 +156,19 @@ internal sealed record JournalContent(
     /// <summary>Adds the time since its last line to an incident with an ongoing fault. The end of a row would have been written.</summary>
     private static Incident AddTime(Incident incident, TimeSpan elapsed)
     {
-        if (!IncidentHeadline.HasOngoingFault(incident))
+        if (!incident.HasOngoingFault)
         {
             return incident;
         }
 
         var longer = incident with { DurationSeconds = incident.DurationSeconds + Math.Max(0, elapsed.TotalSeconds) };
-        return OutageRows.UpdateOngoing(longer, outage => outage.ContinueTo(longer.Began + longer.Duration));
+        return OutageRows.UpdateOngoing(longer, outage => outage.ContinueTo(longer.KnownUntil));
+    }
+
+    /// <summary>One process of a writer.</summary>
+    private sealed class Run
+    {
+        /// <summary>Null until a start or a stop has ended the run.</summary>
+        public DateTimeOffset? LastSeen { get; set; }
     }
 }

@@ -12,6 +12,7 @@ internal sealed class JournalCoverage(LatestIncidents incidents)
     private readonly Dictionary<string, DateTimeOffset> _observedUntil = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HashSet<string>> _lists = new(StringComparer.Ordinal);
     private readonly HashSet<string> _writersWithCheckpoints = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Incident> _longIncidents = new(StringComparer.Ordinal); // The latest of each cluster.
 
     public void Add(JournalLine line)
     {
@@ -32,6 +33,11 @@ internal sealed class JournalCoverage(LatestIncidents incidents)
             SetClusters(line.IsStartOrStop ? [] : _lists[writer], writer, line.At);
         }
 
+        if (line is { MayBeOutdated: true, Incident: { } incident })
+        {
+            _longIncidents[incident.Cluster] = incident;
+        }
+
         if (line.ShowsProbing && !_writersWithCheckpoints.Contains(writer))
         {
             AddLineOfOlderRelease(line, writer);
@@ -42,17 +48,22 @@ internal sealed class JournalCoverage(LatestIncidents incidents)
 
     private Coverage Suspend(Coverage coverage, string writer)
     {
-        var outdatedSince = incidents.GetLines(coverage.Cluster).Where(line => line.MayBeOutdated).Select(line => line.At);
-        return coverage.Suspend(outdatedSince.Append(_observedUntil.GetValueOrDefault(writer)).Min());
+        var observedUntil = _observedUntil.GetValueOrDefault(writer);
+        var latest = _longIncidents.TryGetValue(coverage.Cluster, out var incident) ? incidents.Find(incident) : null;
+        return coverage.Suspend(latest is { MayBeOutdated: true } && latest.At < observedUntil ? latest.At : observedUntil);
     }
 
-    /// <summary>Those releases wrote no checkpoints, and reported each gap in an event.</summary>
+    /// <summary>Those releases wrote no checkpoints. They reported a gap in an event, or in an incident that hid the writes.</summary>
     private void AddLineOfOlderRelease(JournalLine line, string writer)
     {
-        if (line.Event is { Cluster: { } cluster, NothingKnownSince: { } since }
-            && _clusters.TryGetValue(cluster, out var known) && known.Coverage.Until is null)
+        var (cluster, gapStart, gapEnd) = line switch
         {
-            _clusters[cluster] = (known.Coverage.AddGap(since, line.At), known.Writer);
+            { Incident: { Cost: { NotWritableSeconds: null } or { NotObservedSeconds: > 0 } } i } => (i.Cluster, i.Began, i.KnownUntil),
+            _ => (line.Event?.Cluster, line.Event?.NothingKnownSince, line.At),
+        };
+        if (gapStart is { } since && _clusters.TryGetValue(cluster ?? "", out var known) && known.Coverage.Until is null)
+        {
+            _clusters[cluster!] = (known.Coverage.Suspend(since).Resume(gapEnd), known.Writer);
         }
 
         if (line.At > _observedUntil.GetValueOrDefault(writer))

@@ -13,9 +13,5 @@ internal sealed record JournalWriter(int Port, ShardConfiguration Shard)
     public static JournalWriter FromConfiguration(ExporterConfiguration configuration) =>
         new(configuration.Web.ListenAddresses[0].Port, configuration.Shard);
 
-    /// <summary>
-    /// Returns whether this exporter recorded the line's incident. Release 0.1.0 wrote no writer, so the cluster's shard decides for its
-    /// lines. If such a cluster moves to another shard during the upgrade, its open incident is never closed.
-    /// </summary>
-    public bool Owns(JournalLine line) => line.Writer is { } writer ? writer == Id : Shard.Owns(line.Incident!.Cluster);
+    public bool Owns(JournalLine line) => line.Writer == Id;
 }

@@ -11,8 +11,6 @@ internal sealed class LatestIncidents(int maxPerCluster)
 
     public JournalLine? Find(Incident incident) => _clusters.GetValueOrDefault(incident.Cluster)?.GetValueOrDefault(incident.Id);
 
-    public IEnumerable<JournalLine> GetLines(string cluster) => _clusters.TryGetValue(cluster, out var lines) ? lines.Values : [];
-
     /// <summary>Adds the line of an incident, or replaces its earlier line.</summary>
     public void Add(JournalLine line)
     {

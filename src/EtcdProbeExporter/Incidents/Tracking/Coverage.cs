@@ -20,28 +20,43 @@ internal sealed record Coverage
     [Description("Times when the exporter was stopped or paused, or could not test writes, oldest first.")]
     public IReadOnlyList<CoverageGap> Gaps { get => field ?? []; init; }
 
-    private DateTimeOffset ResumedAt => Gaps.Count > 0 ? Gaps[^1].Until : Since;
+    /// <summary>The coverage before the current period of observation and the start of that period, or null if it is the first.</summary>
+    private (Coverage Earlier, DateTimeOffset At)? Resumed { get; init; }
 
     /// <summary>Returns the coverage once writes are no longer observed.</summary>
-    public Coverage Suspend(DateTimeOffset at) => Until is null ? this with { Until = at > ResumedAt ? at : ResumedAt } : this;
+    public Coverage Suspend(DateTimeOffset at)
+    {
+        if (Until is not null)
+        {
+            return this;
+        }
+
+        return Resumed is var (earlier, resumedAt) ? earlier.AddPeriod(resumedAt, at) : this with { Until = at > Since ? at : Since };
+    }
 
     /// <summary>Returns the coverage of a cluster whose writes are observed from the given time.</summary>
-    public Coverage Resume(DateTimeOffset at) => Until is { } suspendedAt ? AddGap(suspendedAt, at) with { Until = null } : this;
+    public Coverage Resume(DateTimeOffset at) =>
+        Until is null ? this : AddPeriod(at, DateTimeOffset.MaxValue) with { Until = null, Resumed = (this, at) };
 
     /// <summary>Returns the coverage without the time before the given one.</summary>
     public Coverage DropBefore(DateTimeOffset at) =>
         at > Since ? this with { Since = at, Gaps = [.. Gaps.Where(gap => gap.Until > at)] } : this;
 
-    /// <summary>Adds the part of a gap that follows the others. If there are too many, the closest two become one.</summary>
-    public Coverage AddGap(DateTimeOffset since, DateTimeOffset until)
+    /// <summary>
+    /// Adds an observed period to a suspended coverage. After a clock has been corrected, the period can lie before others. If there are
+    /// too many gaps, the closest two become one.
+    /// </summary>
+    private Coverage AddPeriod(DateTimeOffset from, DateTimeOffset to)
     {
-        var start = since > ResumedAt ? since : ResumedAt;
-        if (until <= start)
+        if (to <= from)
         {
             return this;
         }
 
-        List<CoverageGap> gaps = [.. Gaps, new() { Since = start, Until = until }];
+        CoverageGap[] around = [new() { Since = to, Until = Since }, new() { Since = Until!.Value, Until = from }];
+        var before = Gaps.Select(gap => gap.Until > from ? gap with { Until = from } : gap);
+        var after = Gaps.Select(gap => gap.Since < to ? gap with { Since = to } : gap);
+        var gaps = before.Concat(around).Concat(after).Where(gap => gap.Since < gap.Until).ToList();
         if (gaps.Count > MaxGaps)
         {
             var index = Enumerable.Range(0, MaxGaps).MinBy(i => gaps[i + 1].Since - gaps[i].Until);
@@ -49,7 +64,7 @@ internal sealed record Coverage
             gaps.RemoveAt(index + 1);
         }
 
-        return this with { Gaps = gaps };
+        return this with { Since = from < Since ? from : Since, Until = to > Until ? to : Until, Gaps = gaps };
     }
 }
 

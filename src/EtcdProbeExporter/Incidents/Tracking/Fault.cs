@@ -5,9 +5,9 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Checks.Data;
 using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Health.Stalls;
 
 namespace EtcdProbeExporter.Incidents.Tracking;
 
@@ -17,7 +17,7 @@ internal sealed record Fault
     [Description("Name of the corresponding alert and of its runbook.")]
     public required string Alert { get; init; }
 
-    [Description("The endpoint as host:port. Null for a cluster-wide fault.")]
+    [Description("The endpoint as host:port. Null for a cluster-wide fault, such as a time in which no JSON gateway worked.")]
     public required string? Endpoint { get; init; }
 
     [Description("Name of the member at the endpoint. Empty if the name is unknown or not unique.")]
@@ -50,6 +50,10 @@ internal sealed record Fault
     [Description("When the fault ended (RFC 3339). Slowness ends with its last slow request. Null while the fault is ongoing.")]
     public DateTimeOffset? Until { get; init; }
 
+    [Description("When ongoing slowness last delayed a request (RFC 3339). It ends there unless it returns. Otherwise absent.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? LastSymptomAt { get; init; }
+
     [Description("Total time for which the fault was active, excluding gaps.")]
     public required double Seconds { get; init; }
 
@@ -68,10 +72,7 @@ internal sealed record Fault
     /// <summary>The time for which the fault ranked first. Zero for a fault that was read from the journal or the API.</summary>
     internal double SecondsAsCause { get; init; }
 
-    /// <summary>When slowness last affected a request. Null for any other fault, which lasts as long as its finding.</summary>
-    internal DateTimeOffset? LastSymptomAt { get; init; }
-
-    /// <inheritdoc cref="Finding.IsInQuietPeriod"/>
+    /// <summary>Whether slowness has stopped affecting requests, and its row stays open only because it may return.</summary>
     internal bool IsInQuietPeriod { get; init; }
 
     /// <summary>The causes diagnosed so far. Null for a fault that was read from the journal or the API.</summary>
@@ -79,16 +80,25 @@ internal sealed record Fault
 
     /// <summary>The definition of the fault's cause.</summary>
     [JsonIgnore]
-    public Cause Definition =>
-        RecordedCauses.Find(
-            Cause, Alert, EnumLabels.Find<EndpointState>(State), EnumLabels.Find<StallLocation>(Stall));
+    public Cause Definition => KnownDefinition ?? UnclassifiedCauses.Unknown;
 
-    /// <summary>Whether <see cref="Text"/> describes an event that was already over. Any other is in the present tense.</summary>
-    internal bool IsInPastTense => Definition == RestoreFinding.RolledBack || Definition == SlowDiskSearch.StalledFsync;
+    /// <summary>Whether only <see cref="Text"/> describes the fault, because it is one event with figures or has no known cause.</summary>
+    internal bool IsQuoted =>
+        KnownDefinition is null || Definition == RestoreFinding.RolledBack || Definition == SlowDiskSearch.StalledFsync;
+
+    /// <summary>Whether the fault is a state of its endpoint in which writes fail.</summary>
+    internal bool FailsWrites => Definition.State is { } state && EndpointStateTraits.Get(state).FailsWrites;
+
+    internal bool IsGatewayOutage => Endpoint is null && Definition.Kind == CauseKind.JsonGateway;
+
+    /// <summary>The name of the member, or else the endpoint. Null for a cluster-wide fault.</summary>
+    internal string? Subject => Member.Length > 0 ? Member : Endpoint;
 
     /// <summary>Whether the fault has critical severity, which means that clients are affected.</summary>
     [JsonIgnore]
     public bool IsCritical => EnumLabels.Find<Severity>(Level) == Severity.Critical;
+
+    private Cause? KnownDefinition => RecordedCauses.Find(Cause, Alert, EnumLabels.Find<EndpointState>(State));
 
     public bool HasSameCause(Fault other) => other.Endpoint == Endpoint && other.Cause == Cause;
 }

@@ -8,6 +8,8 @@ using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.JsonGateway;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Probing.Results;
 
 namespace EtcdProbeExporter.Incidents.Tracking;
@@ -46,7 +48,7 @@ internal static class FaultFactory
                 State = endpoint?.State.Label(),
                 Stall = endpoint?.Stall?.Label(),
                 Cause = f.Cause?.Name,
-                Text = f.IsDegradation ? f.Summary : f.Text,
+                Text = Describe(f, state),
                 DoNow = diagnosis.GetStepText(f),
                 Since = since,
                 Seconds = IncidentDuration.Measure(since, state.TakenAt),
@@ -56,6 +58,42 @@ internal static class FaultFactory
                 SecondsAsCause = isCause ? elapsed.TotalSeconds : 0,
             };
         }
+    }
+
+    /// <summary>Returns the cluster-wide fault of a time in which no JSON gateway works, or null.</summary>
+    public static Fault? FindGatewayOutage(ClusterState state, List<Fault> faults, Incident? incident)
+    {
+        // After a start or a reload, the gateways that work may only lack their first result.
+        var isOngoing = incident?.Faults.Any(fault => fault is { IsGatewayOutage: true, Until: null }) == true;
+        var lacksResult = state.Endpoints.Any(endpoint =>
+            endpoint.Traits.IsUsable && endpoint.Probes.Kind.RepresentsMember() && JsonGatewayState.FindResult(endpoint) is null);
+        if (state.JsonGateways is not { IsOutage: true } || (lacksResult && !isOngoing))
+        {
+            return null;
+        }
+
+        return faults.First(fault => fault.Definition.Kind == CauseKind.JsonGateway) with
+        {
+            Endpoint = null,
+            Member = "",
+            State = null,
+            Stall = null,
+            Text = "the JSON gateway fails on all endpoints, while gRPC works",
+            Since = state.TakenAt,
+            IsCause = false,
+            SecondsAsCause = 0,
+        };
+    }
+
+    /// <summary>A row is one period, so it does not mention the member's earlier exits.</summary>
+    private static string Describe(Finding finding, ClusterState state)
+    {
+        if (finding.Cause == StartupCauses.RestartingRepeatedly && state.FindEndpoint(finding.Endpoint) is { } endpoint)
+        {
+            return $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} {ProcessCauses.Down.PresentTense}: {finding.Evidence}";
+        }
+
+        return finding.IsDegradation ? finding.Summary : finding.Text;
     }
 
     private static DateTimeOffset GetStart(Finding finding, Diagnosis diagnosis, DateTimeOffset? notBefore)

@@ -87,6 +87,9 @@ internal sealed record Incident
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool QuorumLost { get; init; }
 
+    /// <summary>Whether any fault is ongoing. An incident stays open for a recovery period after its last fault clears.</summary>
+    internal bool HasOngoingFault => Ended is null && Faults.Any(fault => fault.Until is null);
+
     /// <summary>When the last fault or outage ended, or null while a fault is ongoing.</summary>
     internal DateTimeOffset? RecoveredAt => Faults.Any(fault => fault.Until is null)
         ? null
@@ -101,4 +104,18 @@ internal sealed record Incident
     /// <summary>The duration of the incident, or its duration so far.</summary>
     [JsonIgnore]
     public TimeSpan Duration => TimeSpan.FromSeconds(DurationSeconds);
+
+    /// <summary>The end of the incident, or the time until which an open one is known.</summary>
+    internal DateTimeOffset KnownUntil => Ended ?? Began + Duration;
+
+    /// <summary>The periods in which no JSON gateway worked. An ongoing one ends with what is known of the incident.</summary>
+    internal IEnumerable<(DateTimeOffset Since, DateTimeOffset Until)> GatewayOutages =>
+        Faults.Where(fault => fault.IsGatewayOutage).Select(fault => (fault.Since, fault.Until ?? KnownUntil));
+
+    /// <summary>The total of <see cref="GatewayOutages"/>, or null if there is none.</summary>
+    internal double? GatewayOutageSeconds =>
+        GatewayOutages.Any() ? GatewayOutages.Sum(outage => IncidentDuration.Measure(outage.Since, outage.Until)) : null;
+
+    /// <summary>Returns whether part of the incident lies between the two times. It is false if the first is unknown.</summary>
+    public bool Overlaps(DateTimeOffset? from, DateTimeOffset to) => from < KnownUntil && Began < to;
 }

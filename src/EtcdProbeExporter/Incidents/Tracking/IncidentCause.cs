@@ -18,7 +18,6 @@ internal static class IncidentCause
         return [.. faults.Select(fault => fault with { IsCause = ReferenceEquals(fault, cause) })];
     }
 
-    /// <summary>The last four criteria decide for incidents from older releases, which marked no cause.</summary>
     public static Fault Select(IReadOnlyList<Fault> faults) => faults
         .OrderByDescending(fault => fault.Until is null)
         .ThenByDescending(fault => ClusterCauses.IsConclusive(fault.Definition) || fault.Definition == RestoreFinding.RolledBack)
@@ -27,9 +26,6 @@ internal static class IncidentCause
         .ThenByDescending(fault => GetSecondsAsCause(fault, faults))
         .ThenByDescending(fault => fault.SecondsAsCause)
         .ThenByDescending(fault => fault.IsCause)
-        .ThenByDescending(fault => fault.Seconds >= Math.Min(FaultEvidence.HoldSeconds, faults.Max(other => other.Seconds) / 10))
-        .ThenBy(fault => fault.Definition.Specificity)
-        .ThenBy(fault => fault.Definition.Specificity == Specificity.Specific ? fault.Since : default)
         .ThenByDescending(fault => fault.Seconds)
         .First();
 

@@ -24,6 +24,9 @@ internal static class IncidentFactory
 
     private const int MaxChangeSummaries = 3;
 
+    /// <summary>Slowness counts as present for this long after its last slow request, because its evidence is intermittent.</summary>
+    private static readonly TimeSpan MaxSymptomAge = TimeSpan.FromSeconds(FaultEvidence.HoldSeconds);
+
     public static Incident Open(ClusterState state, EvaluationDelta delta, List<Fault> faults)
     {
         var began = faults.Min(f => f.Since);
@@ -105,7 +108,8 @@ internal static class IncidentFactory
         foreach (var fault in unmatched)
         {
             // A request can span two outages of an endpoint, and the first one already has that time.
-            var earlier = rows.Where(row => row.Endpoint == fault.Endpoint && row.Alert == fault.Alert && row.Until <= now);
+            var earlier = rows.Where(row => row.Endpoint == fault.Endpoint && row.Until <= now)
+                .Where(row => row.Alert == fault.Alert || (row.FailsWrites && fault.FailsWrites));
             var since = earlier.Select(row => row.Until!.Value).Append(fault.Since).Max();
             var evidence = new FaultEvidence().Add(fault, elapsed);
             rows.Add(fault with { Since = since, Seconds = IncidentDuration.Measure(since, now), Evidence = evidence });
@@ -149,6 +153,7 @@ internal static class IncidentFactory
         Level = row.IsCritical ? row.Level : current.Level,
         DoNow = current.DoNow, // An earlier step may no longer be safe.
         LastSymptomAt = current.IsInQuietPeriod ? row.LastSymptomAt : current.LastSymptomAt,
+        IsInQuietPeriod = current.IsInQuietPeriod && now - row.LastSymptomAt > MaxSymptomAge,
         Seconds = IncidentDuration.Measure(row.Since, now),
     };
 
@@ -169,11 +174,14 @@ internal static class IncidentFactory
     private static Fault WithDescription(Fault recorded, Fault source) =>
         recorded with { Alert = source.Alert, State = source.State, Stall = source.Stall, Cause = source.Cause, Text = source.Text };
 
-    public static Incident AddMeasurements(Incident incident, Diagnosis diagnosis) => incident with
+    /// <param name="previous">The previous incident, or null. A measurement that covers part of it is left out.</param>
+    public static Incident AddMeasurements(Incident incident, Diagnosis diagnosis, Incident? previous) => incident with
     {
-        MemberMetrics = WorstMetricsAccumulator.Update(incident, diagnosis.State),
+        MemberMetrics = WorstMetricsAccumulator.Update(incident, diagnosis.State, previous),
         Thresholds = diagnosis.Thresholds.Overrides.Count > 0 ? diagnosis.Thresholds.Overrides : null,
-        WhatChanged = AddChangeSummary(incident.WhatChanged, diagnosis),
+        WhatChanged = previous?.Overlaps(diagnosis.Memory.Changes?.Changes.ComparedFrom, diagnosis.State.TakenAt) == true
+            ? incident.WhatChanged
+            : AddChangeSummary(incident.WhatChanged, diagnosis),
         WritesSucceed = !incident.IsQuorumInDoubt && HasWrittenDespiteFaults(diagnosis),
     };
 

@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
@@ -35,6 +34,9 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>The earliest time at which the faults of the open or the next incident can begin, or null if there is no limit.</summary>
     private DateTimeOffset? NotBefore { get; init; }
 
+    /// <summary>The incident that was closed last, or null.</summary>
+    private Incident? Previous { get; init; }
+
     /// <summary>Null until the open incident's first evaluation since the exporter started or resumed.</summary>
     private EndpointOutages? Endpoints { get; init; }
 
@@ -43,7 +45,11 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>Returns a tracker that continues the incidents of an earlier process, which are in the order in which they began.</summary>
     public IncidentTracker Restore(IReadOnlyList<Incident> incidents)
     {
-        var restored = this with { NotBefore = incidents.Max(GetEarliestNextStart) };
+        var restored = this with
+        {
+            NotBefore = incidents.Max(GetEarliestNextStart),
+            Previous = incidents.LastOrDefault(incident => incident.Ended is not null),
+        };
         if (incidents is not [.., { Ended: null } open])
         {
             return restored;
@@ -51,7 +57,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
         // The journal records only which fault was the cause, so that fault gets the whole time of its rows.
         var faults = open.Faults.Select(fault => fault.HasSameCause(open.Cause) ? fault with { SecondsAsCause = fault.Seconds } : fault);
-        var lastSeen = open.Began + open.Duration;
+        var lastSeen = open.KnownUntil;
         return restored with { Incident = IncidentFactory.Interrupt(open with { Faults = [.. faults] }, lastSeen), NotBefore = lastSeen };
     }
 
@@ -67,9 +73,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>Closes the incident if its last row is old enough. The clock may have been set back since an earlier process.</summary>
     public IncidentTracker CloseIfRecovered(ClusterState state)
     {
-        // An older release's incident has no list of outages, and would lose its unobserved time if it were continued.
-        if (Incident is not { Ended: null, RecoveredAt: { } end } incident
-            || (incident.Outages is not null && (state.TakenAt - end).Duration() < RecoveryPeriod))
+        if (Incident is not { Ended: null, RecoveredAt: { } end } incident || (state.TakenAt - end).Duration() < RecoveryPeriod)
         {
             return this;
         }
@@ -81,6 +85,11 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         var state = diagnosis.State;
         var faults = FaultFactory.FromDiagnosis(diagnosis, delta.Elapsed, NotBefore);
+        if (FaultFactory.FindGatewayOutage(state, faults, Incident) is { } gatewayOutage)
+        {
+            faults.Add(gatewayOutage);
+        }
+
         var writes = Writes.Update(state);
         if (faults.Count == 0 && writes.FailingSince is not null)
         {
@@ -94,7 +103,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
         var current = IsOpen
             ? this
-            : new IncidentTracker(RecoveryPeriod) { Incident = IncidentFactory.Open(state, delta, faults), NotBefore = NotBefore };
+            : this with { Incident = IncidentFactory.Open(state, delta, faults), Endpoints = null, Stalls = StallAttribution.None };
         var extended = IncidentFactory.Extend(current.Incident!, state, delta, faults, writes);
         var (endpoints, incident) = (current.Endpoints ?? new(extended.Cost.Endpoints, Failing: [])).Update(extended, state, delta.Elapsed);
         var next = current with { Incident = incident, Writes = writes, Endpoints = endpoints };
@@ -106,28 +115,17 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     private IncidentTracker AddMeasurements(Diagnosis diagnosis)
     {
         var stalls = Stalls.Add(diagnosis.State, Incident!);
-        var measured = IncidentFactory.AddMeasurements(Incident!, diagnosis);
+        var measured = IncidentFactory.AddMeasurements(Incident!, diagnosis, Previous);
         return this with { Incident = stalls.Apply(measured, diagnosis.State), Stalls = stalls };
     }
 
-    /// <summary>Describes the event that ended the incident. A slow endpoint becomes healthy a few probes after its fault ends.</summary>
+    /// <summary>Names the endpoint whose row ended last, unless it is no longer probed.</summary>
     private static string DescribeRecovery(Incident incident, ClusterState state)
     {
-        var end = incident.RecoveredAt;
-        var recoveries = incident.Timeline.Where(e => e.Kind == EventKind.State && e.At >= end && IsRecovery(e)).ToList();
-        if (state.FindEndpoint(recoveries.LastOrDefault(e => e.At == recoveries[0].At)?.Endpoint) is { } endpoint)
-        {
-            return $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is healthy again";
-        }
-
-        var change = incident.Timeline
-            .FirstOrDefault(e => e.At == end && e.Kind is EventKind.Leader or EventKind.SplitBrain or EventKind.Alarm);
-
-        // A removed endpoint is no longer probed, so it has no recovery event.
-        change ??= incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null, After: null });
-        return change?.Text ?? "all faults cleared";
-
-        static bool IsRecovery(TimelineEvent entry) => entry.After == EndpointState.Healthy.Label();
+        var last = incident.Faults.FirstOrDefault(fault => fault.Endpoint is not null && fault.Until == incident.RecoveredAt);
+        return state.FindEndpoint(last?.Endpoint) is { IsHealthy: true } endpoint
+            ? $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is healthy again"
+            : "all faults cleared";
     }
 
     /// <summary>
@@ -161,7 +159,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     public IncidentTracker Close(DateTimeOffset at, string reason)
     {
         var closed = IncidentFactory.Close(Incident!, at, reason);
-        return this with { Incident = closed, NotBefore = new[] { NotBefore, GetEarliestNextStart(closed) }.Max() };
+        return this with { Incident = closed, Previous = closed, NotBefore = new[] { NotBefore, GetEarliestNextStart(closed) }.Max() };
     }
 
     /// <summary>The ID of an incident is the second in which it began, so the next one must begin in another.</summary>

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Incidents.Tracking;
 internal sealed record StallAttribution
 {
     /// <summary>Members start their fsyncs at different moments, so one may measure only this share of a common stall.</summary>
-    public const double SimilarLengthRatio = 0.25;
+    private const double SimilarLengthRatio = 0.25;
 
     public static readonly StallAttribution None = new();
 
@@ -79,7 +79,7 @@ internal sealed record StallAttribution
 
     /// <summary>
     /// Whether the diagnosis found that the disks keep being very slow, or found the one disk while it hung. The latter is not enough if
-    /// the quorum seemed lost too, because the report would then link to the runbook for that first.
+    /// the quorum seemed lost too, because only the completed fsync shows that the disk caused that.
     /// </summary>
     private static bool IsAlreadyNamed(List<Stall> stalls, List<Fault> faults)
     {

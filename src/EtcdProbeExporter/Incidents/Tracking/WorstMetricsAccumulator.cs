@@ -13,12 +13,18 @@ internal static class WorstMetricsAccumulator
     public const int MaxMembers = 9;
 
     /// <summary>Returns the new worst values, or null if no member has been sampled since the incident began.</summary>
-    public static IReadOnlyList<WorstMemberMetrics>? Update(Incident incident, ClusterState state)
+    public static IReadOnlyList<WorstMemberMetrics>? Update(Incident incident, ClusterState state, Incident? previous)
     {
         var members = incident.MemberMetrics?.ToList() ?? [];
         foreach (var endpoint in state.Endpoints.Select(e => e.Probes))
         {
-            if (endpoint.Metrics is not { } metrics || state.TakenAt - (state.Probes.TakenAt - metrics.SampledAt) < incident.Began)
+            if (endpoint.Metrics is not { } metrics)
+            {
+                continue;
+            }
+
+            var sampledAt = state.TakenAt - (state.Probes.TakenAt - metrics.SampledAt);
+            if (sampledAt < incident.Began || previous?.Overlaps(sampledAt - metrics.Window, sampledAt) == true)
             {
                 continue;
             }

@@ -91,8 +91,8 @@ internal sealed class ClusterDocument
     [Description("The most urgent recommended action. Null if no action is needed.")]
     public FirstStepDocument? FirstStep => _report.Diagnosis.FirstStep is { } step ? new(step) : null;
 
-    [Description("What changed when the problem began. Null if nothing is slow or failing.")]
-    public ChangeSummary? WhatChanged => _report.Diagnosis.Changes;
+    [Description("What changed when the problem began. Null if there is none, or the time before it overlaps the previous incident.")]
+    public ChangeSummary? WhatChanged => _report.Changes;
 
     [Description("Result of the upgrade check. Null unless requested with check --upgrade-to.")]
     public UpgradeDocument? Upgrade => _report.Upgrade is { } plan ? new(plan) : null;

@@ -10,7 +10,8 @@ internal static class AvailabilityFormatter
 {
     private const string Unknown = "unknown";
 
-    private static readonly string[] Columns = ["cluster", "since", "incidents", "without writes", "not observed", "availability"];
+    private static readonly string[] Columns =
+        ["cluster", "since", "incidents", "without writes", "not observed", "availability", "without JSON gateway"];
 
     public static string FormatText(IReadOnlyList<AvailabilitySummary> summaries, int width)
     {
@@ -32,13 +33,11 @@ internal static class AvailabilityFormatter
             return "";
         }
 
-        var text = new StringBuilder($"\n## {GetTitle(summaries)}\n\n");
-        foreach (var cells in GetRows(summaries).Prepend([.. Columns.Select(_ => "---")]).Prepend(Columns))
-        {
-            text.Append("| ").AppendJoin(" | ", cells.Select(IncidentReportFormatter.EscapeMarkdown)).Append(" |\n");
-        }
-
-        return text.AppendJoin("", GetNotes(summaries).Select(note => $"\n{IncidentReportFormatter.EscapeMarkdown(note)}\n")).ToString();
+        // As in the text, the last column appears only if it has a value.
+        var count = GetRows(summaries).Any(cells => cells[^1].Length > 0) ? Columns.Length : Columns.Length - 1;
+        var table = MarkdownText.FormatTable(Columns[..count], GetRows(summaries).Select(cells => cells[..count]));
+        var notes = GetNotes(summaries).Select(note => $"\n{MarkdownText.Escape(note)}\n");
+        return $"\n## {GetTitle(summaries)}\n\n{table}{string.Concat(notes)}";
     }
 
     private static string GetTitle(IReadOnlyList<AvailabilitySummary> summaries) =>
@@ -55,6 +54,7 @@ internal static class AvailabilityFormatter
         FormatSeconds(summary.NotWritableSeconds, summary.NotWritableIsUpperBound ? "at most " : ""),
         FormatSeconds(summary.NotObservedSeconds, ""),
         FormatShare(summary.Availability, summary.NotWritableIsUpperBound ? "at least " : ""),
+        summary.JsonGatewayOutageSeconds is { } seconds ? FormatSeconds(seconds, "") : "",
     ];
 
     private static string FormatSeconds(double? seconds, string prefix) =>

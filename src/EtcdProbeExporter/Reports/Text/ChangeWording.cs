@@ -4,7 +4,7 @@ using EtcdProbeExporter.Diagnostics.Tracking;
 
 namespace EtcdProbeExporter.Reports.Text;
 
-/// <summary>The words with which the status page, <c>check</c> and <c>report</c> present what changed.</summary>
+/// <summary>The words with which the status page and <c>check</c> present what changed.</summary>
 internal static class ChangeWording
 {
     public static string GetTitle(ChangeSummary summary) =>
@@ -26,12 +26,11 @@ internal static class ChangeWording
         return summary.Changes.Select(change => (change.Text, checks.Add(change.Check) ? change.Check : ""));
     }
 
-    /// <summary>Formats the summary for a terminal. Every line begins with the indent.</summary>
-    public static string FormatText(ChangeSummary summary, string indent, int width)
+    /// <summary>Formats the summary for a terminal.</summary>
+    public static string FormatText(ChangeSummary summary, int width)
     {
-        var rows = GetRows(summary)
-            .Select(row => Wrap(row.Text, indent + "  ") + (row.Check.Length > 0 ? Wrap(row.Check, indent + "    ") : ""));
-        return $"{indent}{GetTitle(summary)}\n{string.Concat(rows)}{Wrap(GetNote(summary), indent + "  ")}";
+        var rows = GetRows(summary).Select(row => Wrap(row.Text, "  ") + (row.Check.Length > 0 ? Wrap(row.Check, "    ") : ""));
+        return $"{GetTitle(summary)}\n{string.Concat(rows)}{Wrap(GetNote(summary), "  ")}";
 
         string Wrap(string text, string prefix) => prefix + TextWrapper.Wrap(text, prefix.Length, prefix, width);
     }

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Alerting;
 namespace EtcdProbeExporter.Reports.Text;
 
 /// <summary>
-/// The members' own measurements, with one column for each member. The status page, <c>check</c> and <c>report</c> share this model.
+/// The members' own measurements, with one column for each member. The status page and <c>check</c> share this model.
 /// </summary>
 /// <param name="Title">What the table shows, including the period that it covers.</param>
 /// <param name="Rows">The rows that have a value. Empty if no member has metrics, in which case only the notes are shown.</param>

@@ -70,9 +70,9 @@ internal static class StatusTextFormatter
             text.Append(TextWrapper.Wrap(DescribeCoverage(state.View), 0, "", width));
         }
 
-        if (report.Diagnosis.Changes is { } changes)
+        if (report.Changes is { } changes)
         {
-            text.Append('\n').Append(ChangeWording.FormatText(changes, "", width));
+            text.Append('\n').Append(ChangeWording.FormatText(changes, width));
         }
 
         text.Append('\n');
@@ -114,9 +114,12 @@ internal static class StatusTextFormatter
     private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident)
     {
         var diagnosis = report.Diagnosis;
-        if ((incident?.Sentence ?? report.Headline) is { } sentence)
+
+        // The exporter's sentence lacks the evidence about data that this check has found.
+        var remote = StatusWording.FindDataEvidence(diagnosis) is null ? incident?.Sentence : null;
+        if ((remote ?? report.Headline) is { } sentence)
         {
-            return StatusWording.AddDataEvidence(sentence, diagnosis);
+            return sentence;
         }
 
         if (diagnosis.MostUrgent is { } urgent)

@@ -14,7 +14,5 @@ internal static class TimeFormat
         incident.Began.UtcDateTime.Date == (incident.Ended ?? now).UtcDateTime.Date ? FormatTimeOfDay
             : at => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss");
 
-    public static string FormatHourMinute(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm");
-
     public static string FormatTimeOfDay(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm:ss");
 }

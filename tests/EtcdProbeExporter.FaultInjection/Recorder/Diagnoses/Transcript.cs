@@ -30,7 +30,7 @@ internal sealed partial class Transcript
         }
 
         var last = reports[^1];
-        return $"{transcript}\n{IncidentReportFormatter.FormatText(last.Incidents, last.State.TakenAt, exporter: null, width: 140)}";
+        return $"{transcript}\n{IncidentReportFormatter.FormatText(last.Incidents, last.State.TakenAt, width: 140)}";
     }
 
     /// <param name="json">A response of <c>/api/v1/status</c>.</param>

@@ -7,7 +7,6 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Stalls;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports.Json;
-using EtcdProbeExporter.Reports.Text;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
@@ -146,14 +145,4 @@ public sealed class FirstStepTests
     [Fact]
     public void Headline_without_history_gives_durations_as_lower_bounds() =>
         TestClusters.CreateReport(TestClusters.HungLeader()).Headline.Should().Mention("through m1", Phrases.HaveFailed, "at least 5 s");
-
-    [Fact]
-    public void Impact_omits_a_count_of_zero_failed_writes_if_an_endpoint_failed()
-    {
-        var recorder = new TestIncidentRecorder();
-        recorder.Record(TestClusters.HungLeader(), 10);
-
-        IncidentReportFormatter.FormatImpact(recorder.LatestIncident).Should().Mention("through m1", "failed")
-            .And.NotMatchRegex(@"\b0 (probe )?write");
-    }
 }

@@ -44,7 +44,7 @@ public sealed class SlowDiskRankingTests
 
         diagnosis.FirstStep!.Cause.Name.Should().Be(cause);
         AlertDiagnosis.Format(diagnosis).Should().StartWith(headline);
-        StatusWording.AddDataEvidence(_cluster.Incident!.Sentence, diagnosis).Should().StartWith(headline).And.Contain("went back");
+        StatusWording.GetHeadline(_cluster.Incident!, diagnosis).Should().StartWith(headline).And.Contain("went back");
     }
 
     [Fact]

@@ -32,10 +32,11 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
     public static Expectation PairsLeaderAndTerm { get; } = new(replay =>
     {
         // A restore starts the terms again.
-        var shown = replay.Evaluations.TakeWhile(e => e.Report.Events.All(entry => entry.Kind != EventKind.Restore))
+        var restoredAt = replay.Events.FirstOrDefault(entry => entry.Kind == EventKind.Restore)?.At;
+        var shown = replay.Evaluations.TakeWhile(e => !(e.Report.TakenAt >= restoredAt))
             .Where(e => e.Report.State is { Term: not null, View.Leader: not null })
             .Select(e => (Term: $"{e.Report.State.Term}", Leader: $"{e.Report.State.View.Leader!.MemberId:x}"));
-        var logged = replay.Last.Events.Select(e => LeaderAtTerm().Match(e.Text)).Where(match => match.Success)
+        var logged = replay.Events.Select(e => LeaderAtTerm().Match(e.Text)).Where(match => match.Success)
             .Select(match => (Term: match.Groups["term"].Value, Leader: match.Groups["leader"].Value));
         return new[] { shown, logged }.SelectMany(pairs => pairs.Distinct().GroupBy(pair => pair.Term)).Where(term => term.Count() > 1)
             .Select(term => $"term {term.Key} has the leaders {string.Join(" and ", term.Select(pair => pair.Leader))}").FirstOrDefault();
@@ -144,12 +145,10 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
     public static Expectation NeverReports(string text) =>
         Always($"'{text}' is never reported", e => !Regex.IsMatch(e.FormatIncidents(), text));
 
-    /// <summary>The text of <c>report</c> matches at the end of the recording, or does not.</summary>
-    public static Expectation FinalReport(string has, string lacks) => new(replay =>
-    {
-        var report = replay.Evaluations[^1].FormatIncidents();
-        return Regex.IsMatch(report, has) && !Regex.IsMatch(report, lacks) ? null : $"expected '{has}' without '{lacks}' in:\n{report}";
-    });
+    /// <summary>The cause of the last incident has one of these alerts.</summary>
+    public static Expectation EndsWithAlert(string alert) => new(replay => Matches(replay.Last.Incidents[^1].Cause.Alert, alert)
+        ? null
+        : $"expected the alert '{alert}' in:\n{replay.Evaluations[^1].FormatIncidents()}");
 
     /// <summary>The open incident records the fault as ongoing from the given time.</summary>
     public static Expectation KeepsFault(string fault, double by) => Always(

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
+using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Text;
@@ -17,13 +18,17 @@ internal sealed class Replay
     {
         var onset = recording.Marks[InputRecording.Onset];
         Marks = recording.Marks.ToDictionary(mark => mark.Key, mark => (mark.Value - onset).TotalSeconds);
-        Evaluations = InputReplay.Run(recording, scrapeInterval, ruleValues)
+        var replay = new InputReplay(recording, ruleValues);
+        Evaluations = replay.Run(scrapeInterval)
             .ConvertAll(report => new Evaluation((report.State.Probes.TakenAt - onset).TotalSeconds, report));
+        Events = replay.History.Events;
     }
 
     public IReadOnlyDictionary<string, double> Marks { get; }
 
     public IReadOnlyList<Evaluation> Evaluations { get; }
+
+    public IReadOnlyList<TimelineEvent> Events { get; }
 
     public ClusterReport Last => Evaluations[^1].Report;
 
@@ -48,7 +53,7 @@ internal sealed class Replay
             '\n', [.. Diagnosis.Findings.Select(f => f.Text), Diagnosis.FirstStep?.Text, Report.Incident?.Sentence, .. Changes]);
 
         /// <summary>Returns the output of <c>report</c>, without line wrapping.</summary>
-        public string FormatIncidents() => IncidentReportFormatter.FormatText(Report.Incidents, Report.State.TakenAt, null, 1000);
+        public string FormatIncidents() => IncidentReportFormatter.FormatText(Report.Incidents, Report.State.TakenAt, 1000);
 
         public string Format(Fault fault) => Format(fault.Cause, fault.Endpoint);
 

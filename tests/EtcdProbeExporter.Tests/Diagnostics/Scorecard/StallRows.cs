@@ -8,9 +8,6 @@ internal static class StallRows
 {
     private const string SharedStorage = "They may share storage";
 
-    /// <summary>A report that blames the victims, or that leads to the procedures for a lost quorum.</summary>
-    private const string WrongLead = "runbook EtcdQuorumLost|[Tt]hrottle|Find the client";
-
     public static IReadOnlyList<ScorecardRow> All { get; } =
     [
         .. from seconds in (int[])[12, 25, 40]
@@ -50,7 +47,8 @@ internal static class StallRows
     private static ScorecardRow Stall(string scenario, string headline) => new(
         scenario,
         HasPastIncident($"^({headline})"),
-        FinalReport(has: "runbook Etcd(WalFsyncStalled|EndpointWriteStalled)", lacks: WrongLead),
+        EndsWithAlert("Etcd(WalFsyncStalled|EndpointWriteStalled)"),
+        NeverReports("[Tt]hrottle|Find the client"),
         NeverSays("needs 1 more voting"));
 
     private static ScorecardRow NoStall(string scenario) => new(scenario, NeverReports("[Tt]he disks? of .* stalled|ha[sd] a slow disk"));

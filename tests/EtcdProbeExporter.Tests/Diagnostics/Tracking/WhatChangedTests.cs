@@ -5,6 +5,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents.Journal;
+using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.MemberMetrics;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Json;
@@ -163,8 +164,39 @@ public sealed class WhatChangedTests
         _cluster.Incident!.WhatChanged!.Select(changes => changes.Changes.Single().Signal).Should().Equal(Bytes, "watchers");
     }
 
+    [Theory]
+    [InlineData(80, false)] // The diagnosis still has the baseline of the slow disk.
+    [InlineData(300, true)]
+    public void Crash_after_a_slow_disk_shows_what_changed_only_if_the_time_before_it_was_free_of_that_incident(int pause, bool isShown)
+    {
+        var slowDisk = Slow.With("mean WAL fsync", 0.4) with { Metrics = SimulatedCluster.WithFsyncs(0.4) };
+        _cluster.Run(30, slowDisk, Busy, Busy);
+        _cluster.Run(pause, Busy, Busy, Busy);
+        var previous = _cluster.Incident!;
+
+        var diagnosis = _cluster.Run(20, Busy.With("watchers", 5000), Busy, Down)[^1];
+
+        var report = new ClusterReport(diagnosis) { Incidents = [previous, _cluster.Incident!] };
+        previous.Should().Match<Incident>(incident => incident.Ended != null && incident.WhatChanged!.Count == 1);
+        (_cluster.Incident!.WhatChanged is not null).Should().Be(isShown);
+        (report.Changes?.Changes.Single().Signal).Should().Be(isShown ? "watchers" : null);
+    }
+
     [Fact]
-    public void Every_view_and_the_journal_show_the_changes()
+    public void New_baseline_that_lies_in_the_previous_incident_is_left_out()
+    {
+        _cluster.Run(300, Busy, Down, Busy);
+        _cluster.Run(70, Busy, Busy, Busy);
+        var previousEnd = _cluster.Incident!.Ended;
+
+        var changes = _cluster.Run(20, Busy, Busy, Down)[^1].Changes!;
+
+        changes.Since.Should().BeAfter(previousEnd!.Value, "only the beginning of the baseline overlaps");
+        _cluster.Incident.WhatChanged.Should().BeNull();
+    }
+
+    [Fact]
+    public void Page_check_and_the_journal_have_the_changes()
     {
         const string Text = "bytes from clients 37 kB/s → 1.3 MB/s (m2)";
         var report = new ClusterReport(_cluster.Run(60, Busy, Slow.With(Bytes, 1.3e6), Busy)[^1]);
@@ -178,13 +210,12 @@ public sealed class WhatChangedTests
         [
             System.Net.WebUtility.HtmlDecode(new StatusPageRenderer("1", "/metrics").Render([report], null, ""))!,
             StatusTextFormatter.Format(report, useColor: false),
-            IncidentReportFormatter.FormatText([stored], report.TakenAt, null, 100),
-            IncidentReportFormatter.FormatMarkdown([stored], report.TakenAt, null),
+            ChangeWording.FormatText(stored.WhatChanged!.Single(), 100),
         ];
         var check = report.Diagnosis.Changes!.Changes[0].Check;
         check.Should().Mention("client", "writes");
         views.Should().AllSatisfy(view => Regex.Replace(view, @"\s+", " ").Should().ContainAll(Text, check));
-        views[2].Should().NotContain("timeline", "no state has changed");
+        IncidentReportFormatter.FormatText([stored], report.TakenAt, 1000).Should().NotContain(check, "a report has no advice");
     }
 
     [Fact]
@@ -195,7 +226,7 @@ public sealed class WhatChangedTests
             "what_changed":[null,{"since":"2026-03-01T03:00:00Z","changes":[null,{}]}]}}
             """)!.Incident!.WhatChanged!.Single();
 
-        ChangeWording.FormatText(summary, "", 80).Should().Mention("since 03:00:00 UTC");
+        ChangeWording.FormatText(summary, 80).Should().Mention("since 03:00:00 UTC");
     }
 
     private IEnumerable<string> GetTexts(params SimulatedMember[] members) =>

@@ -5,6 +5,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Timeline;
+using EtcdProbeExporter.Reports.Text;
 using EtcdProbeExporter.Tests.Reports;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -36,6 +37,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("faecfd2a", true)]
     [InlineData("19dac75e", false, 6)]
     [InlineData("020196b1", true)]
+    [InlineData("b2bf9ed2", false)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded, int events = 5)
     {
         var fixtures = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures");
@@ -49,19 +51,22 @@ public sealed class JournalTests : IDisposable
         content.Events.Should().HaveCount(events);
         var incident = content.Incidents.Should().ContainSingle().Subject;
         incident.Ended.HasValue.Should().Be(hasEnded);
-        incident.Sentence.Should().NotBeEmpty();
+        var recorded = lines.Select(JournalLine.Parse).Last(line => line!.Incident is not null)!.Incident!;
+        incident.Faults.Should().Equal(recorded.Faults);
+        IncidentReportFormatter.FormatText([incident], content.LastSeen!.Value, int.MaxValue).Should()
+            .ContainAll(recorded.Faults.Where(f => f.Endpoint is not null).DistinctBy(f => f.Cause ?? f.Text).Select(f => f.Text));
     }
 
     [Theory]
-    [InlineData("f9b989fa", "Writes through m1 failed for 6 s.")]
-    [InlineData("db5184d9", "Writes through m2 failed intermittently for 6 s.")]
-    public void Headline_of_an_earlier_release_has_the_recorded_time_without_writes(string revision, string expected)
+    [InlineData("f9b989fa", "Writes through m1: failed for 6 s")]
+    [InlineData("db5184d9", "Writes through m2: failed for 6 s")]
+    public void Report_of_an_earlier_release_has_the_recorded_time_without_writes(string revision, string expected)
     {
         var fixture = Path.Combine(Repository.Root, $"tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures/journal-{revision}.jsonl");
 
         var content = JournalContent.Parse(System.IO.File.ReadLines(fixture));
 
-        content.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain(expected);
+        IncidentReportFormatter.FormatText(content.Incidents, content.LastSeen!.Value, int.MaxValue).Should().Contain(expected);
     }
 
     /// <summary>A journal stores the text of a step, and no verb.</summary>
@@ -74,6 +79,23 @@ public sealed class JournalTests : IDisposable
         await using var journal = Open(JournalPath).Journal!;
 
         (await journal.TakeRestoredContentAsync()!).Incidents.Single().Cause.DoNow.Should().StartWith("Restart member");
+    }
+
+    /// <summary>Each line of an open incident searches the retained events, so reading would otherwise take quadratic time.</summary>
+    [Fact]
+    public void Reading_retains_only_the_latest_events_but_every_incident_with_its_timeline()
+    {
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
+        for (var i = 0; i < 300; i++)
+        {
+            recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 2);
+            recorder.Record(TestClusters.Healthy(), 12);
+        }
+
+        var content = recorder.ReadJournal();
+
+        content.Events.Should().HaveCount(JournalContent.MaxEvents).And.EndWith(recorder.History.Events[^1]);
+        content.Incidents.Should().HaveCount(300).And.OnlyContain(incident => incident.Timeline.Count > 1);
     }
 
     [Fact]
@@ -205,7 +227,8 @@ public sealed class JournalTests : IDisposable
             },
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
 
-        JournalContent.Parse(RotatingFile.ReadLines(JournalPath)).Events.Select(e => e.Text).Distinct().Should().HaveCount(4000);
+        RotatingFile.ReadLines(JournalPath).Select(line => JournalLine.Parse(line)?.Event!.Text).OfType<string>().Distinct().Should()
+            .HaveCount(4000);
     }
 
     [Fact]

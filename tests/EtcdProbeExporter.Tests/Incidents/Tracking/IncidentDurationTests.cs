@@ -21,9 +21,9 @@ public sealed class IncidentDurationTests
         _recorder.Record(TestClusters.HungLeader(), 20);
         _recorder.Record(TestClusters.Healthy(), healthySeconds);
 
-        var report = IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, null, 1000);
+        var report = IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, 1000);
 
-        Regex.Matches(report, @" (\d+ s|less than a second)\b").Select(m => m.Groups[1].Value).Should().Equal("27 s", "27 s", "27 s");
+        Regex.Matches(report, @" (\d+ s|less than a second)\b").Select(m => m.Groups[1].Value).Should().Equal("27 s", "27 s");
     }
 
     [Theory]
@@ -64,6 +64,9 @@ public sealed class IncidentDurationTests
         _recorder.Record(TestClusters.Healthy(), 3);
         _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 5);
 
+        _recorder.LatestIncident.Sentence.Should().Contain(Phrases.OnAllEndpoints).And.NotContain("in total");
+
+        _recorder.Record(TestClusters.Healthy());
         _recorder.LatestIncident.Sentence.Should().Mention(Phrases.OnAllEndpoints, "2 times", "in total");
     }
 

@@ -6,6 +6,7 @@ using EtcdProbeExporter.Diagnostics.Checks.Membership;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Outages;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Incidents.Timeline;
 using EtcdProbeExporter.Incidents.Tracking;
@@ -45,7 +46,8 @@ public sealed class IncidentTests
         closed.Ended.Should().Be(TestClusters.Now.AddSeconds(34));
         closed.EndedBy.Should().Mention("m1:2379", "healthy");
         closed.Sentence.Should().StartWith(Resolved("m1", StalledDiskCauses.DiskStalled))
-            .And.Mention("through m1", "failed", "39 s", Phrases.RemainedWritable).And.NotContain(Phrases.HaveFailed);
+            .And.Mention(Phrases.RemainedWritable).And.NotContain(Phrases.HaveFailed);
+        closed.Cost.Endpoints.Should().ContainSingle().Which.NotWritableSeconds.Should().Be(39);
         closed.Cost.WritesFailed.Should().Be(1);
         closed.Faults.Should().OnlyContain(f => f.Until == closed.Ended);
         _recorder.History.Incidents.Should().HaveCount(1);
@@ -66,6 +68,7 @@ public sealed class IncidentTests
             Level = "warning",
             State = "healthy",
             Stall = null,
+            Cause = cause,
             Text = "",
             Since = TestClusters.Now,
             Until = TestClusters.Now.AddMinutes(1),
@@ -145,6 +148,34 @@ public sealed class IncidentTests
             .Equal(false, false, false, true);
     }
 
+    /// <summary>A put that times out after the member has returned was sent during the earlier fault.</summary>
+    [Fact]
+    public void Rows_of_two_states_of_one_member_do_not_overlap()
+    {
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 2, 1), 10);
+
+        _recorder.Record(TestClusters.HungLeader(), 3);
+
+        var rows = _recorder.LatestIncident.Faults.Where(fault => fault.FailsWrites).ToList();
+        rows.Select(fault => fault.State).Should().Equal("unreachable", "write_stalled");
+        rows[1].Since.Should().Be(rows[0].Until);
+    }
+
+    [Fact]
+    public void Row_of_a_member_that_keeps_exiting_says_that_it_is_down()
+    {
+        var down = TestIncidentRecorder.CreateCluster(leader: 3, 1);
+        var restarts = Enumerable.Range(0, 3).Aggregate(RestartHistory.None, (history, i) => history
+            .Update(EndpointState.Healthy, down.Endpoints[1].Probes, At(2 * i))
+            .Update(EndpointState.Unreachable, down.Endpoints[0].Probes, At((2 * i) + 1)));
+
+        _recorder.Record(down with { Endpoints = [down.Endpoints[0] with { Restarts = restarts }, .. down.Endpoints.Skip(1)] }, 3);
+
+        _recorder.LatestReport!.Diagnosis.MostUrgent!.Text.Should().Contain("repeatedly");
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1 is down.");
+        _recorder.LatestIncident.Cause.Text.Should().StartWith("m1:2379 (m1) is down: ");
+    }
+
     [Fact]
     public void Long_incident_keeps_its_first_and_newest_rows_and_counts_the_others()
     {
@@ -179,7 +210,7 @@ public sealed class IncidentTests
             recorder.Record(TestClusters.Healthy(), 3);
         }
 
-        recorder.LatestIncident.Sentence.Should().MatchRegex(@"m1 was down at least \d+ times.* through m1 failed for at least ");
+        recorder.LatestIncident.Sentence.Should().MatchRegex(@"m1 was down at least \d+ times");
     }
 
     [Theory]
@@ -269,7 +300,7 @@ public sealed class IncidentTests
         var remaining = TestIncidentRecorder.CreateCluster(leader: 3);
         _recorder.Record(
             remaining with { Endpoints = [.. remaining.Endpoints.Skip(1)], View = remaining.View with { MemberList = others } }, 12);
-        _recorder.LatestIncident.EndedBy.Should().Mention("m1", "removed");
+        _recorder.LatestIncident.EndedBy.Should().Be("all faults cleared", "m1 did not become healthy");
     }
 
     [Fact]
@@ -324,22 +355,8 @@ public sealed class IncidentTests
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 10);
 
         recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m3", ProcessCauses.Down))
-            .And.Mention("through m3", Phrases.HaveFailed, "9 s", Phrases.StillWritable)
-            .And.Mention($"{Resolved("m1", ProcessCauses.Down)} earlier", $"{Resolved("m2", ProcessCauses.Down)} earlier");
+            .And.Mention("through m3", Phrases.HaveFailed, "9 s", Phrases.StillWritable).And.NotContainAny("m1", "m2");
         recorder.History.Incidents.Should().ContainSingle();
-    }
-
-    [Fact]
-    public void Recovered_member_is_described_in_the_past_tense()
-    {
-        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
-        recorder.Record(TestClusters.Healthy());
-        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 5);
-        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1, 2), 3);
-        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 2), 4);
-
-        recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m2", ProcessCauses.Down))
-            .And.Mention("through m2", Phrases.HaveFailed, $"{Resolved("m1", ProcessCauses.Down)} earlier", "through m1 failed for 8 s");
     }
 
     [Theory]

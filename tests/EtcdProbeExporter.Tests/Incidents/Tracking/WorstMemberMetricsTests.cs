@@ -5,7 +5,6 @@ using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.MemberMetrics;
 using EtcdProbeExporter.Reports.Json;
-using EtcdProbeExporter.Reports.Text;
 using EtcdProbeExporter.StatusPage;
 using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Tests.StatusPage;
@@ -16,15 +15,14 @@ namespace EtcdProbeExporter.Tests.Incidents.Tracking;
 public sealed class WorstMemberMetricsTests
 {
     [Fact]
-    public void Report_shows_the_longest_stall_although_the_p99_is_low()
+    public void Incident_keeps_the_longest_stall_although_the_p99_is_low()
     {
         var recorder = new TestIncidentRecorder();
 
         recorder.Record(Stalled(m => m.WithStalls(3, count: 1)));
         recorder.Record(Stalled(m => m.WithStalls(2, count: 1)));
 
-        IncidentReportFormatter.FormatMarkdown([recorder.LatestIncident], TestClusters.Now, null).Should()
-            .Contain("longest stall | 3.00 s ! |  |  |");
+        recorder.LatestIncident.MemberMetrics!.Select(member => member.LongestWalFsyncSeconds).Should().Equal(3, null, null);
     }
 
     [Fact]
@@ -69,6 +67,21 @@ public sealed class WorstMemberMetricsTests
         recorder.Record(Stalled(m => m with { SampledAt = m.SampledAt - TimeSpan.FromSeconds(30) }));
 
         recorder.LatestIncident.MemberMetrics!.Select(m => m.Member).Should().Equal("m2", "m3");
+    }
+
+    [Theory]
+    [InlineData(20, false)]
+    [InlineData(80, true)]
+    public void Window_that_covers_the_previous_incident_is_ignored(int pause, bool isRecorded)
+    {
+        var recorder = new TestIncidentRecorder();
+        recorder.Record(Stalled(m => m), 5);
+        recorder.Record(Cluster(), pause);
+
+        recorder.Record(Stalled(m => m));
+
+        recorder.History.Incidents.Should().HaveCount(2);
+        (recorder.LatestIncident.MemberMetrics is not null).Should().Be(isRecorded);
     }
 
     [Fact]
@@ -120,12 +133,12 @@ public sealed class WorstMemberMetricsTests
     {
         var incident = new Incident { Id = "i", Cluster = "prod", Began = TestClusters.Now, Faults = [] };
 
-        WorstMetricsAccumulator.Update(incident, Cluster((n, m) => n == 40 ? m with { WalFsync = Disk(1) } : m, 50)).Should()
+        WorstMetricsAccumulator.Update(incident, Cluster((n, m) => n == 40 ? m with { WalFsync = Disk(1) } : m, 50), previous: null).Should()
             .HaveCount(WorstMetricsAccumulator.MaxMembers).And.Contain(m => m.Member == "m40");
     }
 
     [Fact]
-    public void Every_report_format_and_the_page_show_the_values()
+    public void JSON_and_the_page_have_the_values()
     {
         var recorder = new TestIncidentRecorder();
         recorder.Record(Stalled(m => m with { WalFsync = Disk(8), PeerRoundTrips = [Link(3, 0.2)] }));
@@ -133,33 +146,10 @@ public sealed class WorstMemberMetricsTests
         var incidents = recorder.History.Incidents;
         var page = new StatusPageRenderer("1", "/metrics").Render([recorder.LatestReport!], null, "")!;
 
-        IncidentReportFormatter.FormatText(incidents, TestClusters.Now, null, 80).Should().Contain(
-            """
-                                    m1              m2       m3
-                WAL fsync p99       8.00 s !!       2.0 ms   2.0 ms
-                Backend commit p99  4.0 ms          4.0 ms   4.0 ms
-                Peer RTT p99        200 ms to m3 !  0.80 ms  0.80 ms
-            """).And.Mention("only", "completes");
-        IncidentReportFormatter.FormatMarkdown(incidents, TestClusters.Now, null).Should()
-            .Contain("|  | m1 | m2 | m3 |\n|---|---|---|---|\n| WAL fsync p99 | 8.00 s !! | 2.0 ms | 2.0 ms |\n");
         JsonSerializer.Serialize(new IncidentsDocument { Incidents = incidents }, IncidentJson.Compact.IncidentsDocument).Should()
             .Contain("\"member_metrics\":[{\"endpoint\":\"m1:2379\",\"member\":\"m1\",\"wal_fsync_p99_seconds\":8,");
         page.Should().Contain("<td class=\"critical\">8.00 s !!</td>");
         HtmlInspector.EnsureWellFormed(page);
-    }
-
-    [Fact]
-    public void Damaged_values_and_markup_in_a_journal_are_reported_as_text()
-    {
-        const string Members = """
-            "member_metrics":[null,{"endpoint":null,"member":"![a](b)\\|<i>\u001b","wal_fsync_p99_seconds":1e300}],"timeline"
-            """;
-        var recorder = new TestIncidentRecorder();
-        recorder.Record(TestClusters.HungLeader());
-        var line = Encoding.UTF8.GetString(recorder.Lines[^1].ToBytes()).Replace("\"timeline\"", Members, StringComparison.Ordinal);
-
-        IncidentReportFormatter.FormatMarkdown(JournalContent.Parse([line]).Incidents, TestClusters.Now, null).Should()
-            .Contain(@"|  | ![a]\(b)\\\|&lt;i>  |");
     }
 
     /// <summary>Returns a cluster in which m1 is stalled and has the changed metrics.</summary>
