@@ -43,7 +43,6 @@ internal static class IncidentSection
                 html.AddLiteral("</details>\n");
             }
 
-            WriteMemberMetrics(html, incident);
             WriteEvents(html, incident, formatTime);
             html.AddLiteral("</details>\n");
         }
@@ -88,18 +87,6 @@ internal static class IncidentSection
         }
 
         html.AddLiteral("</ol></div>\n");
-    }
-
-    /// <summary>The table is collapsed while the incident is open, because the current metrics are shown above.</summary>
-    private static void WriteMemberMetrics(HtmlBuilder html, Incident incident)
-    {
-        if (IncidentMetricsTable.Create(incident) is { } table)
-        {
-            html.Add($"<details class=\"minor\" data-key=\"worst {incident.Id}\"").AddLiteral(incident.Ended is null ? "" : " open");
-            html.Add($"><summary>{table.Title}</summary>\n");
-            MemberMetricsSection.Write(html, table, $"metrics {incident.Id}");
-            html.AddLiteral("</details>\n");
-        }
     }
 
     private static void WriteEvents(HtmlBuilder html, Incident incident, Func<DateTimeOffset, string> formatTime)

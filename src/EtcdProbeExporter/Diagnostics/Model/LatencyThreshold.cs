@@ -13,19 +13,19 @@ internal sealed record LatencyThreshold(TimeSpan Warning, TimeSpan Critical)
     public Severity? Evaluate(LatencyHistogram? latency) =>
         latency?.P99 is { } p99 && (latency.Mean >= Warning || IsRepeatedlyAbove(latency, Warning)) ? Evaluate(p99) : null;
 
-    public Severity? Evaluate(TimeSpan p99) => p99 switch
-    {
-        _ when p99 >= Critical => Severity.Critical,
-        _ when p99 >= Warning => Severity.Warning,
-        _ => null,
-    };
-
     /// <summary>Returns the severity that does not rest on a single outlier, or null if there is none.</summary>
     public Severity? EvaluateSustained(LatencyHistogram? latency) => latency switch
     {
         null => null,
         _ when IsRepeatedlyAbove(latency, Critical) => Severity.Critical,
         _ when IsRepeatedlyAbove(latency, Warning) => Severity.Warning,
+        _ => null,
+    };
+
+    private Severity? Evaluate(TimeSpan p99) => p99 switch
+    {
+        _ when p99 >= Critical => Severity.Critical,
+        _ when p99 >= Warning => Severity.Warning,
         _ => null,
     };
 

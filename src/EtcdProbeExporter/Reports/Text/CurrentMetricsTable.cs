@@ -49,12 +49,12 @@ internal static class CurrentMetricsTable
             .. GetDiskRows(thresholds.BackendCommit),
             .. PeerRoundTripRows.Create(columns, diagnosis),
             .. hasProblem ? GetPeerLoadRows(columns) : [],
-            MemberMetricsRows.Cpu(metrics.Select(m => m?.CpuCores)),
+            MemberMetricsRows.Create("CPU used (cores)", metrics.Select(m => m?.CpuCores), cores => $"{cores:0.00}"),
             .. hasProblem ? MemberMetricsRows.CpuWait(metrics) : [],
-            MemberMetricsRows.Memory(metrics.Select(m => m?.ResidentMemoryBytes)),
-            MemberMetricsRows.WriteRate(metrics.Select(m => m?.WritesPerSecond)),
+            MemberMetricsRows.Create("Memory", metrics.Select(m => m?.ResidentMemoryBytes), DisplayFormat.FormatBytes),
+            MemberMetricsRows.Create("Write rate", metrics.Select(m => m?.WritesPerSecond), v => v < 10 ? $"{v:0.0}/s" : $"{v:0}/s"),
             MemberMetricsRows.Create("Slow requests", metrics.Select(m => m?.SlowRequestsPerMinute), perMinute => $"{perMinute:0}/min"),
-            MemberMetricsRows.Elections(metrics.Select(m => m?.LeaderChanges)),
+            MemberMetricsRows.Create("Elections", metrics.Select(m => m?.LeaderChanges), changes => $"{changes}"),
             .. limits.Where(row => row.IsHighlighted),
         ];
 

@@ -5,7 +5,7 @@ using EtcdProbeExporter.MemberMetrics;
 
 namespace EtcdProbeExporter.Reports.Text;
 
-/// <summary>Defines the label, format and legend of the rows that the current and the incident tables have in common.</summary>
+/// <summary>Defines the label, format and legend of the rows of the member metrics table.</summary>
 internal static class MemberMetricsRows
 {
     public const string StallLegend = "Stalls: a healthy disk rarely has one. The p99 of a busy member can hide them.";
@@ -30,15 +30,6 @@ internal static class MemberMetricsRows
         "Peer RTT p99",
         [.. cells],
         $"Peer RTT (network): {FormatThreshold(thresholds.PeerRoundTrip)}. Look for the member that all slow links have in common.");
-
-    public static MemberMetricsRow Cpu(IEnumerable<double?> cores) => Create("CPU used (cores)", cores, value => $"{value:0.00}");
-
-    public static MemberMetricsRow Memory(IEnumerable<long?> bytes) => Create("Memory", bytes, DisplayFormat.FormatBytes);
-
-    public static MemberMetricsRow WriteRate(IEnumerable<double?> perSecond) =>
-        Create("Write rate", perSecond, value => value < 10 ? $"{value:0.0}/s" : $"{value:0}/s");
-
-    public static MemberMetricsRow Elections(IEnumerable<long?> changes) => Create("Elections", changes, value => $"{value}");
 
     public static MemberMetricsRow[] CpuWait(IReadOnlyList<MemberMetricsSummary?> members)
     {

@@ -2,7 +2,6 @@ using System.Text;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents.Journal;
-using EtcdProbeExporter.Reports.Text;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Model;
@@ -29,16 +28,15 @@ public sealed class ThresholdsTests
     }
 
     [Fact]
-    public void Report_from_the_journal_quotes_the_thresholds_that_were_in_effect()
+    public void Journal_keeps_the_thresholds_that_were_in_effect()
     {
         var cluster = CreateCluster("EtcdWalFsyncSlow.page", "2s500ms");
         cluster.Run(30, Healthy, new(0.7) { Metrics = SimulatedCluster.WithFsyncs(0.6) }, Healthy);
         var line = new JournalLine { At = cluster.Incident!.Began, Incident = cluster.Incident };
 
-        var table = IncidentMetricsTable.Create(JournalLine.Parse(Encoding.UTF8.GetString(line.ToBytes()))!.Incident!)!;
+        var stored = JournalLine.Parse(Encoding.UTF8.GetString(line.ToBytes()))!.Incident!;
 
-        table.Rows[0].Cells[1].Level.Should().Be(Severity.Warning);
-        table.Notes.Should().ContainMatch("*critical (!!) from 2.50 s*");
+        stored.Thresholds.Should().Equal(new Dictionary<string, double> { ["EtcdWalFsyncSlow.page"] = 2.5 });
     }
 
     private static SimulatedCluster CreateCluster(string key, string value) =>

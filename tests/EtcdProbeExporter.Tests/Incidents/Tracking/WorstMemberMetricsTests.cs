@@ -5,9 +5,7 @@ using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Tracking;
 using EtcdProbeExporter.MemberMetrics;
 using EtcdProbeExporter.Reports.Json;
-using EtcdProbeExporter.StatusPage;
 using EtcdProbeExporter.Tests.Reports;
-using EtcdProbeExporter.Tests.StatusPage;
 using static EtcdProbeExporter.Tests.Reports.TestMetrics;
 
 namespace EtcdProbeExporter.Tests.Incidents.Tracking;
@@ -138,18 +136,15 @@ public sealed class WorstMemberMetricsTests
     }
 
     [Fact]
-    public void JSON_and_the_page_have_the_values()
+    public void JSON_has_the_values()
     {
         var recorder = new TestIncidentRecorder();
         recorder.Record(Stalled(m => m with { WalFsync = Disk(8), PeerRoundTrips = [Link(3, 0.2)] }));
         recorder.Record(Cluster(), 20);
         var incidents = recorder.History.Incidents;
-        var page = new StatusPageRenderer("1", "/metrics").Render([recorder.LatestReport!], null, "")!;
 
         JsonSerializer.Serialize(new IncidentsDocument { Incidents = incidents }, IncidentJson.Compact.IncidentsDocument).Should()
             .Contain("\"member_metrics\":[{\"endpoint\":\"m1:2379\",\"member\":\"m1\",\"wal_fsync_p99_seconds\":8,");
-        page.Should().Contain("<td class=\"critical\">8.00 s !!</td>");
-        HtmlInspector.EnsureWellFormed(page);
     }
 
     /// <summary>Returns a cluster in which m1 is stalled and has the changed metrics.</summary>
