@@ -31,11 +31,8 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
     /// <summary>The time since which <see cref="Incidents"/> has every incident, or null if no history is recorded.</summary>
     public DateTimeOffset? RecordedSince { get; init; }
 
-    /// <summary>What changed when the problem began. Null if there is none, or the comparison would show an earlier incident.</summary>
-    public ChangeSummary? Changes =>
-        Incidents.Any(incident => incident.Ended is not null && incident.Overlaps(Diagnosis.Changes?.ComparedFrom, TakenAt))
-            ? null
-            : Diagnosis.Changes;
+    /// <summary>What changed when the problem began. Null if there is none, or the comparison would show an earlier problem.</summary>
+    public ChangeSummary? Changes => Incidents.Any(HasEarlierProblemInComparison) ? null : Diagnosis.Changes;
 
     /// <summary>The result of the etcd upgrade check, or null if the check was not requested.</summary>
     public UpgradePlan? Upgrade { get; init; }
@@ -58,5 +55,19 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
         var summary = $"the exporter failed to {action} this cluster because of an internal error; see its log output";
         var finding = new Finding(Severity.Warning, Endpoint: null, summary, AlertCatalog.ProbeInternalError);
         return new ClusterReport(new Diagnosis(state, [finding], FirstStep: null));
+    }
+
+    /// <summary>Within the open incident, that is a fault of another cause that was over before the current one began.</summary>
+    private bool HasEarlierProblemInComparison(Incident incident)
+    {
+        var from = Diagnosis.Changes?.ComparedFrom;
+        if (incident.Ended is not null)
+        {
+            return incident.Overlaps(from, TakenAt);
+        }
+
+        var cause = incident.Cause;
+        return incident.Faults.Where(fault => fault.Endpoint is not null && !fault.HasSameCause(cause))
+            .Select(fault => fault.IsInQuietPeriod ? fault.LastSymptomAt : fault.Until).Any(end => end > from && end < cause.Since);
     }
 }

@@ -34,7 +34,7 @@ internal static class IncidentChart
                 var height = row.Kind == RowKind.Slow ? Height / 2 : Height;
                 var width = Math.Max(MinBandWidth, GetX(row.Until) - GetX(row.Since));
                 var x = Math.Min(GetX(row.Since), Width - width);
-                html.Add($"<a href=\"#{Uri.EscapeDataString(id)}\" tabindex=\"-1\"><rect class=\"{row.Kind.Label()}\" ");
+                html.Add($"<a href=\"#{Uri.EscapeDataString(id)}\"><rect class=\"{row.Kind.Label()}\" ");
                 html.Add($"x=\"{x}\" y=\"{Height - height}\" width=\"{width}\" height=\"{height}\">");
                 html.Add($"<title>{row.Period}: {row.Text}</title></rect></a>");
             }

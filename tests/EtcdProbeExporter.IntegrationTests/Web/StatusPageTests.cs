@@ -47,7 +47,7 @@ public sealed class StatusPageTests(SharedCluster shared) : IClassFixture<Shared
         await WaitForRefreshAsync(browser);
         (await browser.EvaluateAsync("document.activeElement.matches('.incident:not([open]) > summary')")).Should().Be("true");
         await browser.PressTabAsync();
-        (await browser.EvaluateAsync("document.activeElement.matches('.day a')")).Should().Be("true", "that is the next link");
+        (await browser.EvaluateAsync("document.activeElement.matches('footer a')")).Should().Be("true", "that is the next link");
         browser.Errors.Should().BeEmpty();
     }
 

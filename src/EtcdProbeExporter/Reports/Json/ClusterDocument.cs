@@ -91,7 +91,7 @@ internal sealed class ClusterDocument
     [Description("The most urgent recommended action. Null if no action is needed.")]
     public FirstStepDocument? FirstStep => _report.Diagnosis.FirstStep is { } step ? new(step) : null;
 
-    [Description("What changed when the problem began. Null if there is none, or the time before it overlaps the previous incident.")]
+    [Description("What changed when the problem began. Null if there is none, or the comparison would cover an earlier problem.")]
     public ChangeSummary? WhatChanged => _report.Changes;
 
     [Description("Result of the upgrade check. Null unless requested with check --upgrade-to.")]

@@ -1,6 +1,7 @@
 using System.Text;
 using EtcdProbeExporter.Incidents.Journal;
 using EtcdProbeExporter.Incidents.Tracking;
+using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Reports.Text;
 using EtcdProbeExporter.Tests.Diagnostics;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
@@ -20,18 +21,20 @@ public sealed class RepairedSlownessTests
     [Theory]
     [InlineData(true, "m3 is down.")]
     [InlineData(false, "m3 is down, and m1 has a slow disk.")]
-    public void Live_headline_names_the_disk_next_to_a_dead_member_only_while_it_is_slow(bool isRepaired, string expected)
+    public void Disk_is_shown_next_to_a_dead_member_only_while_it_is_slow(bool isRepaired, string expected)
     {
         var leader = isRepaired ? Healthy : SlowDisk;
         _cluster.Run(25, leader, Healthy, Healthy);
 
-        _cluster.Run(15, leader, Healthy, Down);
+        var diagnosis = _cluster.Run(15, leader, Healthy, Down)[^1];
 
         var incident = _cluster.Incident!;
         var row = IncidentRow.Create(incident, TimeFormat.FormatTimeOfDay).Single(row => row.Fault?.Cause == "slow_disk");
         row.Fault!.Until.Should().BeNull();
         row.Until.Should().Be(isRepaired ? _repairedAt : incident.KnownUntil);
         incident.Sentence.Should().StartWith(expected);
+        (new ClusterReport(diagnosis) { Incidents = [incident] }.Changes is null).Should().Be(isRepaired);
+        incident.WhatChanged.Should().NotBeEmpty();
     }
 
     [Fact]
