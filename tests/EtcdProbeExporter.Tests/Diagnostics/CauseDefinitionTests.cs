@@ -88,7 +88,8 @@ public sealed class CauseDefinitionTests
 
     [Fact]
     public void Recorded_fault_selects_the_definition_for_its_state() =>
-        RecordedCauses.Find("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive).Should().BeSameAs(StartupCauses.RunningNotServing);
+        RecordedCauses.Find("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive)
+            .Should().BeSameAs(StartupCauses.RunningNotServing);
 
     [Fact]
     public void Disruptive_cause_is_never_selected_by_the_state_alone() =>

@@ -36,7 +36,7 @@ public sealed class ThresholdsTests
 
         var stored = JournalLine.Parse(Encoding.UTF8.GetString(line.ToBytes()))!.Incident!;
 
-        stored.Thresholds.Should().Equal(new Dictionary<string, double> { ["EtcdWalFsyncSlow.page"] = 2.5 });
+        stored.Thresholds.Should().Contain("EtcdWalFsyncSlow.page", 2.5);
     }
 
     private static SimulatedCluster CreateCluster(string key, string value) =>

@@ -131,8 +131,8 @@ public sealed class WorstMemberMetricsTests
     {
         var incident = new Incident { Id = "i", Cluster = "prod", Began = TestClusters.Now, Faults = [] };
 
-        WorstMetricsAccumulator.Update(incident, Cluster((n, m) => n == 40 ? m with { WalFsync = Disk(1) } : m, 50), previous: null).Should()
-            .HaveCount(WorstMetricsAccumulator.MaxMembers).And.Contain(m => m.Member == "m40");
+        WorstMetricsAccumulator.Update(incident, Cluster((n, m) => n == 40 ? m with { WalFsync = Disk(1) } : m, 50), previous: null)
+            .Should().HaveCount(WorstMetricsAccumulator.MaxMembers).And.Contain(m => m.Member == "m40");
     }
 
     [Fact]
