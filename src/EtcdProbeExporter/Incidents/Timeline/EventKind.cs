@@ -3,10 +3,11 @@ using System.Text.Json.Serialization;
 namespace EtcdProbeExporter.Incidents.Timeline;
 
 /// <summary>The kind of change that a timeline event records.</summary>
+/// <remarks>Format 1 cannot gain a kind: a release that does not know it skips the line, which can be a closed incident.</remarks>
 [JsonConverter(typeof(JsonStringEnumConverter<EventKind>))]
 internal enum EventKind
 {
-    /// <summary>The state of an endpoint changed.</summary>
+    /// <summary>The state of an endpoint changed, or its JSON gateway became a problem or works again.</summary>
     [JsonStringEnumMemberName("state")]
     State,
 
@@ -51,7 +52,7 @@ internal enum EventKind
     [JsonStringEnumMemberName("exporter")]
     Exporter,
 
-    /// <summary>An endpoint's JSON gateway became a problem, or works again.</summary>
+    /// <summary>Occurs only in stored journals. A change of an endpoint's JSON gateway is recorded as <see cref="State"/>.</summary>
     [JsonStringEnumMemberName("json_gateway")]
     JsonGateway,
 }

@@ -25,7 +25,7 @@ internal sealed record TimelineEvent
     [Description("The previous value: a label for state, writable and verdict events, a member name for leader events, or quorum or no_quorum for a membership event about the quorum. Otherwise null.")]
     public string? Before { get; init; }
 
-    [Description("The new value. In a state event, it equals before if only the stall location has become known.")]
+    [Description("The new value. In a state event, it equals before if only the stall location or the JSON gateway has changed.")]
     public string? After { get; init; }
 
     [Description("Start of the gap in the data before this event, during which the exporter was stopped or paused. Otherwise absent.")]

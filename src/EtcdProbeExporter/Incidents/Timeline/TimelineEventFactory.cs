@@ -316,9 +316,11 @@ internal static class TimelineEventFactory
         }
 
         TimelineEvent CreateEvent(EndpointHealth endpoint, string change) =>
-            Create(current, EventKind.JsonGateway, $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.View)} {change}") with
+            Create(current, EventKind.State, $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.View)} {change}") with
             {
                 Endpoint = endpoint.Label,
+                Before = endpoint.State.Label(),
+                After = endpoint.State.Label(),
             };
     }
 

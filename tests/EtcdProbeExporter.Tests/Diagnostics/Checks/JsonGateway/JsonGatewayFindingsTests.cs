@@ -120,6 +120,7 @@ public sealed class JsonGatewayFindingsTests
 
         events.Should().HaveSameCount(expected);
         events.Zip(expected).ToList().ForEach(pair => pair.First.Text.Should().Match(pair.Second));
+        events.ForEach(e => (e.Kind, e.Before, e.After).Should().Be((EventKind.State, "healthy", "healthy"), "3.0.0 knows that kind"));
     }
 
     [Fact]
