@@ -114,7 +114,7 @@ public sealed class FaultTests
             s => s.ClusterMetric("leaderless_seconds_total") > during.ClusterMetric("leaderless_seconds_total"),
             "leaderless time increases");
         var incident =
-            await IncidentQueries.WaitForCauseAsync(exporter, etcd.Members[1], "unreachable", "is down. m2 has the same problem");
+            await IncidentQueries.WaitForCauseAsync(exporter, etcd.Members[1], "unreachable", "is down, and m2 has the same problem");
         incident.Cost.NotWritableSeconds.Should().BePositive();
         incident.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
 
