@@ -22,7 +22,8 @@ public sealed class PausedPutsTests
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1, SmallQuota);
         var member = etcd.Members[0];
-        await WriteOldLargeValuesAsync(member);
+        await WriteRevisionsAsync(member);
+        await BulkKeys.PutRepeatedlyAsync(member, "/etcd-probe/large", 1, new string('x', 4096)); // The first exporter stores it.
         var revision = await etcd.GetRevisionAsync();
 
         var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
@@ -92,7 +93,7 @@ public sealed class PausedPutsTests
     {
         await using var etcd = await EtcdCluster.StartAsync(arguments: SmallQuota);
         var follower = await etcd.GetFollowerAsync();
-        await WriteOldLargeValuesAsync(follower);
+        await WriteRevisionsAsync(follower);
         await using var exporter = await ExporterProcess.StartAsync(etcd, timeout: "2s");
         await WaitForNoticeAsync(exporter);
 
@@ -145,9 +146,9 @@ public sealed class PausedPutsTests
 
     private static bool IsNotice(string finding) => finding.StartsWith(Notice, StringComparison.Ordinal);
 
-    /// <summary>Overwrites the large key as release 1.1.0 does, with more than a tenth of the small quota.</summary>
-    private static Task WriteOldLargeValuesAsync(EtcdMember member) =>
-        BulkKeys.PutRepeatedlyAsync(member, "/etcd-probe/large", 100, new string('x', 4096));
+    /// <summary>Overwrites a probe key until its revisions, at about 150 bytes each, count as over a tenth of the small quota.</summary>
+    private static Task WriteRevisionsAsync(EtcdMember member) =>
+        Task.WhenAll(Enumerable.Range(0, 30).Select(_ => BulkKeys.PutRepeatedlyAsync(member, "/etcd-probe/cluster", 100)));
 
     private static Task<IReadOnlyList<string>> WaitForNoticeAsync(ExporterProcess exporter) => Condition.EventuallyAsync(
         exporter.GetFindingsAsync, findings => findings.Any(IsNotice), TimeSpan.FromSeconds(60), "puts are paused");
