@@ -23,7 +23,7 @@ internal sealed partial record DataLocation(string Database, string WalDirectory
         .Where(name => !OwnDirectoryName().IsMatch(name))
         .Order(StringComparer.Ordinal)
         .Select(name => Path.Join(directory, name))
-        .FirstOrDefault(path => File.Exists(Path.Join(path, "member", "snap", "db")) || File.Exists(Path.Join(path, "snap", "db")));
+        .FirstOrDefault(path => DirectoryListing.HasFile(path, "member/snap/db") || DirectoryListing.HasFile(path, "snap/db"));
 
     /// <summary>Reports damage in the result, and throws if a file cannot be read.</summary>
     public MemberData Read(CancellationToken cancellationToken)

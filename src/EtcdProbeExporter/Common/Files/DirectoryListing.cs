@@ -15,4 +15,7 @@ internal static class DirectoryListing
             return null;
         }
     }
+
+    /// <summary>Returns false also if the directory cannot be read, such as <c>lost+found</c>.</summary>
+    public static bool HasFile(string directory, string relativePath) => File.Exists(Path.Join(directory, relativePath));
 }
