@@ -422,7 +422,7 @@ etcd_check_replaceable() {
   [[ -e $data/member || -e $wal ]] || return 0
   [ "${DISCARD_MEMBER:-}" != "$name" ] || return 0
   [[ $(etcd_compare_data -o json 2>/dev/null) != *'"safe_to_replace": true'* ]] || return 0
-  etcd_compare_data --summary | sed '1,/^$/d' || true # The lines above the table are about a start.
+  etcd_compare_data --summary | sed -E '/^Follow "/d; s/^(Do not start|OK to start[^:]*): //' || true # This is no start.
   fail "$name may hold data that the running cluster lacks; see the runbook EtcdDataRolledBack." \
     "To give up this data, or to repeat an interrupted replacement, set DISCARD_MEMBER=$name and paste again"
 }

@@ -114,6 +114,7 @@ public sealed class RunbookHazardTests
 
         await cluster.PasteAsync(first, Compact).StopsAsync("STOP: the members report different clusters");
         await cluster.PasteAsync(first, $"ETCDCTL_ENDPOINTS={stray.Endpoint}", Restart).StopsAsync("do not list m1");
+        await cluster.PasteAsync(first, "ETCDCTL_ENDPOINTS=etcd1.invalid:2379", Start).StopsAsync("STOP: set ETCDCTL_ENDPOINTS");
         var running = await cluster.PasteAsync(first, CopyAndCompare).SucceedsAsync();
         await stray.StopEtcdAsync();
         var stopped = await cluster.PasteAsync(stray, CopyAndCompare).SucceedsAsync();

@@ -121,7 +121,7 @@ public sealed class RunbookRenderingTests
     public void No_command_that_is_not_filled_in_shows_an_example_member() => Runbook.All
         .SelectMany(runbook => runbook.Blocks.Descendants<CodeBlock>()).SelectMany(block => block.GetCommands())
         .SelectMany(new RunbookSubstitutions(new RunbookContext()).ExpandCommand).Should()
-        .NotContain(line => Regex.IsMatch(line, @"=m\d\b|\betcd-\d\b|\.invalid"));
+        .NotContain(line => Regex.IsMatch(line, @"=m\d\b|\betcd-\d\b|etcd\d\.invalid"));
 
     [Fact]
     public void Markdown_has_the_same_commands_as_the_page() => Runbook.All.Should().AllSatisfy(runbook =>

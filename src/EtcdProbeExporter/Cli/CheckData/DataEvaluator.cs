@@ -71,7 +71,9 @@ internal static class DataEvaluator
     private static DataVerdict? FindRefusal(
         MemberData data, WalHeader wal, List<RunningMember> members, ClusterEvidence cluster, EndpointAddress? peerUrl)
     {
-        if (members.Count == 0 && data.ListsNoOtherVoter && cluster.EndpointsNameOthers)
+        // The database of a release that keeps client URLs only in the v2 store can still call a promoted member a learner.
+        var mayHavePromoted = data is { HasServedOnlyInV2Store: true, Members.Count: > 1 };
+        if (members.Count == 0 && data.ListsNoOtherVoter && !mayHavePromoted && cluster.EndpointsNameOthers)
         {
             return new DataVerdict(
                 VerdictReason.SingleMember,

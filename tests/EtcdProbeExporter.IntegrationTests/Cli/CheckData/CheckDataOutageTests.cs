@@ -76,7 +76,6 @@ public sealed class CheckDataOutageTests
         (await RunAsync(directory, endpoints)).ShouldApprove();
         await learner.KillAsync();
         (await RunAsync(directory, endpoints)).ShouldApprove("no_response");
-        (await RunAsync(directory, $"{endpoints},127.0.0.1:{first.PeerPort}")).ShouldRefuse("single_member", "EtcdSplitBrain#mitigation");
 
         learner.Start();
         await StartServingAsync(etcd, first);
@@ -85,7 +84,7 @@ public sealed class CheckDataOutageTests
         await first.StopAsync();
         (await RunAsync(directory, endpoints, "--command-timeout", "2s")).ShouldApprove();
         await learner.KillAsync();
-        (await RunAsync(directory, endpoints)).ShouldApprove("no_response");
+        (await RunAsync(directory, $"{endpoints},127.0.0.1:{first.PeerPort}")).ShouldApprove("no_response"); // Such as a load balancer.
     }
 
     [EtcdFact]

@@ -232,6 +232,21 @@ public sealed class DataEvaluatorTests
             .Explanation.Should().Contain("--peer-url");
     }
 
+    [Theory]
+    [InlineData(true, true, false)]
+    [InlineData(true, false, true)]
+    [InlineData(false, true, true)]
+    public void Sole_voter_may_not_start_among_other_endpoints_unless_its_learners_may_have_been_promoted(
+        bool isOlderRelease, bool hasLearner, bool isRefused)
+    {
+        ClusterMember[] rows = hasLearner ? [Served(1), Served(4) with { IsLearner = true }] : [Served(1)];
+        var data = Data with { Members = rows, HasServedOnlyInV2Store = isOlderRelease };
+
+        var verdict = DataEvaluator.Evaluate(data, new ClusterEvidence { EndpointsNameOthers = true }, peerUrl: null);
+
+        verdict.Reason.Should().Be(isRefused ? VerdictReason.SingleMember : VerdictReason.NoResponse);
+    }
+
     [Fact]
     public void Rejection_is_an_error_unless_a_trusted_member_responds_or_a_login_or_read_times_out()
     {
