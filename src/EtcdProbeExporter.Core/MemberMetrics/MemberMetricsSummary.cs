@@ -49,8 +49,8 @@ internal sealed record MemberMetricsSummary
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
 
-    /// <summary>Whether <see cref="PeerRoundTrips"/> omits a time that says nothing about its link. The signals still include it.</summary>
-    public bool HasDiscardedRoundTrip { get; init; }
+    /// <summary>Whether the signals' mean round-trip time still includes the wait for a member that did not respond.</summary>
+    public bool MeanRoundTripIncludesSilence { get; init; }
 
     public double? PeerReceivedBytesPerSecond { get; init; }
 

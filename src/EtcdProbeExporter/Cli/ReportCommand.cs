@@ -97,7 +97,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
                 RecordedSince = content.RecordedSince,
                 Coverage = content.Coverage,
             };
-            return Print(stored, lastSeen, link: null);
+            return Print(stored, lastSeen < now ? lastSeen : now, link: null); // A writer's clock may have been ahead.
         }
 
         int Print(IncidentsDocument found, DateTimeOffset observedAt, Uri? link)

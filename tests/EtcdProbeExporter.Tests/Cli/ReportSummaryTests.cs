@@ -142,6 +142,17 @@ public sealed class ReportSummaryTests : IDisposable
 
     public void Dispose() => File.Delete(_file);
 
+    [Theory]
+    [InlineData("05-10", "05-10")] // The last line, of May 10, is then the latest.
+    [InlineData("05-20", "05-20")]
+    [InlineData("07-01", "06-01")] // Today is June 1.
+    public async Task Report_ends_with_the_latest_line_that_is_not_in_the_future(string latest, string until)
+    {
+        _lines.Add(new JournalLine { At = At(latest) });
+
+        (await SummarizeAsync([])).Until.Should().Be(At(until));
+    }
+
     private static DateTimeOffset At(string time) =>
         DateTimeOffset.Parse($"2026-{time}", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal);
 

@@ -227,7 +227,6 @@ public sealed class CoverageTests
         }
 
         var journal = JournalContent.Parse(lines);
-        journal.LastSeen.Should().Be(Start.AddSeconds(430));
         foreach (var coverage in (Coverage[])[journal.Coverage.Single(), recorder!.History.Coverage!])
         {
             var summary = AvailabilitySummary.Create([], [coverage], since: null, Start.AddSeconds(430)).Single();

@@ -143,7 +143,7 @@ internal sealed record ChangeTracker(Baseline Baseline, Thresholds Thresholds)
                 // The whole time since the baseline includes a single event, and the last few seconds show the full size of a change.
                 var sinceBaseline = new SignalPeriod(before.End, latest);
                 var moved = Baseline.Compare(before, sinceBaseline, state.MayHaveBacklog ? null : history.Recent)
-                    .Where(change => change.Signal != Signals.MeanRoundTrip || !endpoint.Probes.Metrics!.HasDiscardedRoundTrip);
+                    .Where(change => change.Signal != Signals.MeanRoundTrip || !endpoint.Probes.Metrics!.MeanRoundTripIncludesSilence);
                 changes.AddRange(moved.Select(change => new MemberChange(name, change, history)));
             }
         }

@@ -22,6 +22,9 @@ internal sealed class PeerSilences(ImmutableDictionary<ulong, PeerSilences.Silen
     /// <summary>By then, a silence of a day has faded from etcd's average and has left every window.</summary>
     private static readonly TimeSpan Retention = TimeSpan.FromMinutes(10);
 
+    /// <summary>A smaller remainder of a silence cannot move a mean round-trip time enough to count as a change.</summary>
+    private static readonly TimeSpan NegligibleRemainder = TimeSpan.FromMilliseconds(1);
+
     /// <param name="detectionDelay">The longest time for which a member can be silent before its state shows it.</param>
     public PeerSilences Update(ClusterState state, TimeSpan detectionDelay)
     {
@@ -59,12 +62,8 @@ internal sealed class PeerSilences(ImmutableDictionary<ulong, PeerSilences.Silen
         var windowStart = metrics.SampledAt - metrics.Window;
         var kept = metrics.PeerRoundTrips
             .Where(peer => !Explains(id, peer, windowStart) && !Explains(peer.PeerId, peer, windowStart)).ToList();
-        if (kept.Count == metrics.PeerRoundTrips.Count)
-        {
-            return endpoint;
-        }
-
-        var filtered = metrics with { PeerRoundTrips = kept, HasDiscardedRoundTrip = true };
+        var includesSilence = byMember.Values.Any(silence => silence.GetRemainder(windowStart) > NegligibleRemainder);
+        var filtered = metrics with { PeerRoundTrips = kept, MeanRoundTripIncludesSilence = includesSilence };
         return endpoint with { Probes = endpoint.Probes with { Metrics = filtered } };
     }
 

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Incidents.Journal;
 /// <param name="IncidentLines">
 /// One line for each incident, in the order in which they began. It has the full timeline, and is dated when its writer was last seen.
 /// </param>
-/// <param name="LastSeen">When a writer was last seen, or null if the journal is empty.</param>
+/// <param name="LastSeen">The latest time of any line, or null if the journal is empty.</param>
 internal sealed record JournalContent(
     IReadOnlyList<TimelineEvent> Events, IReadOnlyList<JournalLine> IncidentLines, DateTimeOffset? LastSeen)
 {
@@ -57,7 +57,7 @@ internal sealed record JournalContent(
             // The copy of an incident keeps the time of its original.
             var writer = line.Writer ?? "";
             var isCurrent = line is { ShowsProbing: true, Incident: null }; // Its time counts even if the clock was set back.
-            lastSeen = isCurrent || !(line.At < lastSeen) ? line.At : lastSeen;
+            lastSeen = lastSeen > line.At ? lastSeen : line.At;
             if (isCurrent || (line.ShowsProbing && line.At > lastSeenByWriter.GetValueOrDefault(writer)))
             {
                 lastSeenByWriter[writer] = line.At;

@@ -83,8 +83,9 @@ internal sealed record Fault
     public Cause Definition => KnownDefinition ?? UnclassifiedCauses.Unknown;
 
     /// <summary>Whether only <see cref="Text"/> describes the fault, because it is one event with figures or has no known cause.</summary>
-    internal bool IsQuoted =>
-        KnownDefinition is null || Definition == RestoreFinding.RolledBack || Definition == SlowDiskSearch.StalledFsync;
+    internal bool IsQuoted => !HasKnownCause || Definition == RestoreFinding.RolledBack || Definition == SlowDiskSearch.StalledFsync;
+
+    internal bool HasKnownCause => KnownDefinition is not null;
 
     /// <summary>Whether the fault is a state of its endpoint in which writes fail.</summary>
     internal bool FailsWrites => Definition.State is { } state && EndpointStateTraits.Get(state).FailsWrites;

@@ -22,6 +22,10 @@ internal static class IncidentHeadline
     {
         var cause = incident.Cause;
         var ongoing = incident.Faults.Where(row => row is { Until: null, IsInQuietPeriod: false, Endpoint: not null }).ToList();
+
+        // The gateway of a member that is down may work again after its restart.
+        var failing = ongoing.Where(row => row.FailsWrites).Select(row => row.Endpoint).ToHashSet();
+        ongoing.RemoveAll(row => row.Definition.Kind == CauseKind.JsonGateway && failing.Contains(row.Endpoint));
         var groups = Group([cause, .. ongoing.Where(row => row != cause && IsNamed(row, ongoing))]);
         var clauses = groups.Take(MaxListed).SelectMany(group => Describe(group, incident)).ToList();
         if (groups.Count > MaxListed)
@@ -64,7 +68,7 @@ internal static class IncidentHeadline
 
     /// <summary>A symptom of another row is not named, and the impact has its own sentences.</summary>
     private static bool IsNamed(Fault row, IReadOnlyList<Fault> rows) =>
-        row is { IsGatewayOutage: false, Definition.Specificity: not Specificity.Consequence }
+        row is { HasKnownCause: true, IsGatewayOutage: false, Definition.Specificity: not Specificity.Consequence }
         && (row.Definition.IsDegradation || !rows.Any(other => other != row && Explains(other, row)));
 
     private static bool Explains(Fault other, Fault row)

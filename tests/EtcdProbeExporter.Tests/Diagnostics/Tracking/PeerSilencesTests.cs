@@ -40,6 +40,19 @@ public sealed class PeerSilencesTests
         diagnoses.Exists(diagnosis => diagnosis.Findings.Any(finding => finding.Cause?.Name == "slow_peer_link")).Should().Be(isBlamed);
     }
 
+    [Theory]
+    [InlineData(100, true)]
+    [InlineData(400, false)]
+    public void Mean_round_trip_is_no_evidence_until_the_silence_has_faded(int pause, bool includesSilence)
+    {
+        _cluster.Run(45, Healthy, Healthy, Frozen);
+        _cluster.Run(pause, Healthy, Healthy, Healthy);
+
+        var diagnosis = RunWithRoundTrips(5, 0.015, put: 0.002)[^1];
+
+        diagnosis.State.Endpoints[0].Probes.Metrics!.MeanRoundTripIncludesSilence.Should().Be(includesSilence);
+    }
+
     [Fact]
     public void Slow_switch_is_named_although_a_member_was_just_frozen()
     {

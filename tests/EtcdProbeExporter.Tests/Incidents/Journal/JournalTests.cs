@@ -69,6 +69,16 @@ public sealed class JournalTests : IDisposable
         IncidentReportFormatter.FormatText(content.Incidents, content.LastSeen!.Value, int.MaxValue).Should().Contain(expected);
     }
 
+    [Fact]
+    public void Headline_of_rows_without_a_recorded_cause_quotes_only_one()
+    {
+        var fixture = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures/journal-f7983b2.jsonl");
+
+        var incident = JournalContent.Parse(System.IO.File.ReadLines(fixture)).Incidents.Single();
+
+        incident.Faults.Where(row => incident.Sentence.Contains(row.Text, StringComparison.Ordinal)).Should().Equal(incident.Cause);
+    }
+
     /// <summary>A journal stores the text of a step, and no verb.</summary>
     [Fact]
     public async Task Journal_with_a_step_that_ordered_a_restart_keeps_that_step()

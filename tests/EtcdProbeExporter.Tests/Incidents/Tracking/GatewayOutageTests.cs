@@ -68,6 +68,23 @@ public sealed class GatewayOutageTests
             .And.Contain("<dd class=\"critical\">HTTP 404, while gRPC works</dd>", Exactly.Thrice());
     }
 
+    [Theory]
+    [InlineData("404 ok ok", false)]
+    [InlineData("ok 404 ok", true)]
+    public void Headline_names_a_failing_gateway_only_while_its_member_runs(string gateways, bool isNamed)
+    {
+        Record("ok ok ok", 1);
+        Record(gateways, 10);
+        var firstDown = new TestIncidentRecorder();
+        firstDown.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 10);
+        var gatewayRows = _recorder.LatestIncident.Faults.Select(row => row with { IsCause = false });
+
+        var incident = firstDown.LatestIncident with { Faults = [.. firstDown.LatestIncident.Faults, .. gatewayRows] };
+
+        incident.Sentence.Should().StartWith("m1 is down");
+        incident.Sentence.Contains("JSON gateway", StringComparison.Ordinal).Should().Be(isNamed);
+    }
+
     private void RollOffAndOn()
     {
         Record("ok ok ok", 10);
