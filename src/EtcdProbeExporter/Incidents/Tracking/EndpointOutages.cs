@@ -27,7 +27,8 @@ internal sealed record EndpointOutages(IReadOnlyList<EndpointCost> Costs, IReadO
         {
             // An endpoint was failing until the evaluation that finds it recovered.
             var fault = faults.Where(f => f.Endpoint == endpoint.Label && !(f.Until < state.TakenAt))
-                .OrderBy(f => f.Definition.IsDegradation).ThenBy(f => f.Until is not null).FirstOrDefault();
+                .OrderBy(f => f.Definition.IsDegradation).ThenBy(f => f.Until is not null).ThenByDescending(f => f.FailsWrites)
+                .FirstOrDefault();
             var firstSymptom = FaultFactory.GetFirstSymptomTime(endpoint.Probes.Operations, endpointState: null, state.Probes);
             var seconds = Failing.Contains(endpoint.Label)
                 ? elapsed.TotalSeconds

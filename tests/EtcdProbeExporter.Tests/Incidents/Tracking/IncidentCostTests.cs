@@ -24,6 +24,19 @@ public sealed class IncidentCostTests
         _recorder.LatestIncident.Sentence.Should().Mention(facts).And.NotContain(Phrases.RemainedWritable);
     }
 
+    [Fact]
+    public void Failed_writes_belong_to_the_stall_although_the_member_was_first_found_to_be_a_stale_leader()
+    {
+        var hung = TestClusters.HungLeader();
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(hung with { Endpoints = TestClusters.Healthy().Endpoints }, 2);
+        _recorder.LatestIncident.Faults.Should().Contain(row => row.Endpoint == "m1:2379" && !row.FailsWrites);
+
+        _recorder.Record(hung, 10);
+
+        _recorder.LatestIncident.Sentence.Should().Contain("Writes through m1 have failed for ");
+    }
+
     /// <summary>Some faults are detected only after several ticks, so writes fail before the incident opens.</summary>
     [Theory]
     [InlineData(5, 2)]
