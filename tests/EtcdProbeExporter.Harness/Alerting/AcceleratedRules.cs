@@ -55,7 +55,7 @@ internal static partial class AcceleratedRules
             .Replace(accelerated, m => $"[{int.Parse(m.Groups[1].Value, CultureInfo.InvariantCulture) * 6}s:250ms]");
         accelerated = accelerated.Replace("3600 * ", $"3600 / {factor} * ", StringComparison.Ordinal); // The length of a [1h] range.
         accelerated = SubqueryRegex().Replace(accelerated, m => $"[{Divide(m.Groups[1].Value, factor)}:{Divide("15s", factor)}]");
-        return RangeRegex().Replace(accelerated, m => m.Groups[1].Value == "7d" ? m.Value : $"[{Divide(m.Groups[1].Value, factor)}]");
+        return RangeRegex().Replace(accelerated, m => $"[{Divide(m.Groups[1].Value, factor)}]");
     }
 
     public static string Divide(string duration, int factor, TimeSpan minDuration = default)
@@ -84,7 +84,7 @@ internal static partial class AcceleratedRules
     [GeneratedRegex(@"\[(\d+[smh]):15s\]")]
     private static partial Regex SubqueryRegex();
 
-    [GeneratedRegex(@"\[(\d+[smhd])\]")]
+    [GeneratedRegex(@"\[(\d+[smh])\]")]
     private static partial Regex RangeRegex();
 
     [GeneratedRegex(@"^(\s+(?:group_wait|group_interval): )(\d+[smh])$", RegexOptions.Multiline)]

@@ -165,6 +165,12 @@ public sealed class HelmChartTests
             copy["metadata"]!["name"] = "members"; // The chart's name differs because a namespace can contain several releases.
         }
 
+        // Only the chart knows its clusters, and so can require them.
+        foreach (var rule in GetNestedObjects(copy).Where(map => $"{map["alert"]}" == "EtcdClusterNotMonitored").ToList())
+        {
+            rule["expr"] = $"{rule["expr"]}".Replace("etcd_cluster=~\"prod\"", "etcd_cluster=~\"\"", StringComparison.Ordinal);
+        }
+
         // The kustomizations put the release label on every object in the operator component, but it matters only on Prometheus Operator
         // objects.
         if (!$"{copy["apiVersion"]}".StartsWith("monitoring.coreos.com/", StringComparison.Ordinal))

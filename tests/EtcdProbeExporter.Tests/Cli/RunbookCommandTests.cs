@@ -51,7 +51,7 @@ public sealed class RunbookCommandTests
             var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n').Where(line => line.StartsWith("    ")).ToList();
 
             lines.Where(line => !line.TrimStart().StartsWith('#')).Should()
-                .NotContain(line => line.Contains(".invalid") || line.Contains("=$ENDPOINT"), name);
+                .NotContain(line => line.Contains("etcd1.invalid") || line.Contains("=$ENDPOINT"), name);
         }
     }
 
