@@ -124,7 +124,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
                 var mail = new StringBuilder();
                 while (await reader.ReadLineAsync() is { } line and not ".")
                 {
-                    mail.Append(line).Append('\n');
+                    mail.Append(line.StartsWith('.') ? line[1..] : line).Append('\n'); // The client doubles that period (RFC 5321, 4.5.2).
                 }
 
                 _received.Enqueue((Email, ParseMail(mail.ToString())));

@@ -242,7 +242,7 @@ public sealed class RunbookMemberTests
 
             ReadBlocks(page).Where(block => block.Contains("\n  ", StringComparison.Ordinal))
                 .Where(script => !script.Contains("export ETCDCTL_ENDPOINTS=", StringComparison.Ordinal))
-                .Select(script => script.Replace("${KEY_PREFIX:-/etcd-probe/}", "/etcd-probe/", StringComparison.Ordinal))
+                .Select(script => Regex.Replace(script, "(?<=^export KEY_PREFIX=).*", "/etcd-probe/"))
                 .Where(script => !text.Contains(script, StringComparison.Ordinal)).Should().BeEmpty();
         }
     }
